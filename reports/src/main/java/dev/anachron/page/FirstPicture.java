@@ -1,8 +1,8 @@
 package dev.anachron.page;
 
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Explanation;
-import dev.anachron.explain.TransactionStories;
+import dev.anachron.explain.story.Explanation;
+import dev.anachron.explain.transaction.TransactionStories;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.story.StoryDiagram;

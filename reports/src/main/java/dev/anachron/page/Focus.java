@@ -9,7 +9,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Why;
 import dev.anachron.picture.layout.TimeSpan;

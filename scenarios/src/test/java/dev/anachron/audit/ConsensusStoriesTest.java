@@ -6,7 +6,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;

@@ -9,7 +9,7 @@ import dev.anachron.compat.Pair;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.generated.Document;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;

@@ -128,6 +128,11 @@ class WallsTest {
                 .check(HOUSE);
     }
 
+    @Test
+    void noPackagesOfStoriesFormACycle() {
+        slices().matching("dev.anachron.explain.(*)").should().beFreeOfCycles().check(HOUSE);
+    }
+
     /** The public API keeps the loader's input and errors in its package, so they count as a package of their own. */
     private static final class PackagesOfScenarios implements SliceAssignment {
         @Override

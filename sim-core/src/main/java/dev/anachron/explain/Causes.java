@@ -32,16 +32,16 @@ public record Causes(
      */
     public record Way(List<Integer> faults, List<NodeId> clocks) {}
 
-    boolean known() {
+    public boolean known() {
         return !ways.isEmpty();
     }
 
     /** Whether a strike belongs to a way; if those are not known, whether it may. */
-    boolean needs(FaultChanged strike) {
+    public boolean needs(FaultChanged strike) {
         return known() ? ways.stream().anyMatch(way -> has(way, strike)) : effective.test(strike);
     }
 
-    boolean has(Way way, FaultChanged strike) {
+    public boolean has(Way way, FaultChanged strike) {
         return way.faults().contains(planned.applyAsInt(strike));
     }
 }

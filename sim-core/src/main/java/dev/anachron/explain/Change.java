@@ -16,7 +16,7 @@ public record Change(
         Version version,
         @Nullable Command command,
         @Nullable Operation operation) {
-    static Change of(Operation acknowledged) {
+    public static Change of(Operation acknowledged) {
         return new Change(acknowledged.version(), acknowledged.command(), acknowledged);
     }
 }

@@ -26,7 +26,7 @@ public sealed interface ConsensusClaim extends Claim {
     record Elected(
             long atNanos, Noted noted, List<NodeId> voters, int nodes, Fact.@Nullable Append lacked)
             implements ConsensusClaim, Decision {
-        boolean byMinority() {
+        public boolean byMinority() {
             return 2 * (voters.size() + 1) <= nodes;
         }
     }
@@ -59,7 +59,7 @@ public sealed interface ConsensusClaim extends Claim {
         }
 
         /** Whether the node decided while it handled this reply. */
-        boolean decided() {
+        public boolean decided() {
             return reply.number() == noted.cause();
         }
     }
@@ -79,7 +79,7 @@ public sealed interface ConsensusClaim extends Claim {
             List<NodeId> holders,
             int nodes)
             implements ConsensusClaim, Decision {
-        boolean byMinority() {
+        public boolean byMinority() {
             return 2 * holders.size() <= nodes;
         }
     }
@@ -142,7 +142,7 @@ public sealed interface ConsensusClaim extends Claim {
     record Quorum(
             long atNanos, Noted noted, String upon, long ballot, List<NodeId> acceptors, int nodes)
             implements ConsensusClaim, Decision {
-        boolean byMinority() {
+        public boolean byMinority() {
             return 2 * acceptors.size() <= nodes;
         }
     }

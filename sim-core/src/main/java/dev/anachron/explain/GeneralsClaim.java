@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Described;
+import dev.anachron.base.OralMessage;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -26,11 +29,11 @@ public sealed interface GeneralsClaim extends Claim {
             List<NodeId> omitted)
             implements GeneralsClaim {
         /** Whether all got the same order, and the one that he had heard. */
-        boolean isLoyal() {
+        public boolean isLoyal() {
             Stream<Message> all = Stream.concat(
                     orders.stream().map(Sent::message),
                     Stream.ofNullable(heard).map(Delivered::message));
-            return omitted.isEmpty() && all.map(GeneralsStory::plan).distinct().count() == 1;
+            return omitted.isEmpty() && all.map(GeneralsClaim::plan).distinct().count() == 1;
         }
     }
 
@@ -50,4 +53,8 @@ public sealed interface GeneralsClaim extends Claim {
             long late,
             boolean deeper)
             implements GeneralsClaim {}
+
+    static Described plan(Message order) {
+        return ((OralMessage) order).plan();
+    }
 }

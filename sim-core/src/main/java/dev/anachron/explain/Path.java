@@ -81,7 +81,7 @@ public sealed interface Path extends Claim {
             return totalNanos / count();
         }
 
-        Messages plus(Messages other) {
+        public Messages plus(Messages other) {
             long bothNanos =
                     totalNanos > 0 && other.totalNanos > 0 ? totalNanos + other.totalNanos : 0;
             return new Messages(
@@ -102,7 +102,7 @@ public sealed interface Path extends Claim {
      * @param always whether they gave no other reason
      */
     record Refused(Tally tally, String type, String why, boolean always) implements Repeated {
-        Refused plus(Refused other) {
+        public Refused plus(Refused other) {
             return new Refused(
                     tally.plus(other.tally),
                     type,
@@ -120,7 +120,7 @@ public sealed interface Path extends Claim {
     /** Nodes or clients waited for something, on their own account or for another party. */
     record Waited(Tally tally, String what) implements Repeated {
 
-        Waited plus(Waited other) {
+        public Waited plus(Waited other) {
             return new Waited(tally.plus(other.tally), what);
         }
     }
@@ -156,7 +156,7 @@ public sealed interface Path extends Claim {
     /** One handler of a node took from the first moment to the last. */
     record SlowWork(long atNanos, long untilNanos, NodeId node, boolean wrote) implements Path {
 
-        long nanos() {
+        public long nanos() {
             return untilNanos - atNanos;
         }
     }

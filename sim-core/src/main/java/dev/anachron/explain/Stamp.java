@@ -39,11 +39,11 @@ public record Stamp(
 
     /** {@code 500 ms ahead}. */
     public String error() {
-        return CopySentences.error(errorNanos);
+        return error(errorNanos);
     }
 
     /** A number that competes with a timestamp is one, too, even if its node had counted on from an earlier one. */
-    Stamp comparedWith(Stamp other) {
+    public Stamp comparedWith(Stamp other) {
         return isTime()
                 ? this
                 : new Stamp(
@@ -56,5 +56,10 @@ public record Stamp(
                         other.unitNanos,
                         false,
                         errorNanos);
+    }
+
+    /** {@code 500 ms ahead}. */
+    public static String error(long aheadNanos) {
+        return SimTime.length(Math.abs(aheadNanos)) + (aheadNanos > 0 ? " ahead" : " behind");
     }
 }

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * @param to the parties to whom they did it
  */
 public record Tally(long firstNanos, long lastNanos, long count, List<NodeId> by, List<NodeId> to) {
-    static Tally once(long atNanos, NodeId by, NodeId to) {
+    public static Tally once(long atNanos, NodeId by, NodeId to) {
         return new Tally(atNanos, atNanos, 1, List.of(by), List.of(to));
     }
 
-    Tally plus(Tally other) {
+    public Tally plus(Tally other) {
         return new Tally(
                 Math.min(firstNanos, other.firstNanos),
                 Math.max(lastNanos, other.lastNanos),
@@ -32,7 +32,7 @@ public record Tally(long firstNanos, long lastNanos, long count, List<NodeId> by
     }
 
     /** Adds up the claims that have the same key. The most frequent ones come first. */
-    static <P extends Path.Repeated> List<P> sum(
+    public static <P extends Path.Repeated> List<P> sum(
             Collection<P> claims, Function<P, Object> key, BinaryOperator<P> plus) {
         Map<Object, P> sums = new LinkedHashMap<>();
         claims.forEach(claim -> sums.merge(key.apply(claim), claim, plus));
@@ -41,7 +41,7 @@ public record Tally(long firstNanos, long lastNanos, long count, List<NodeId> by
                 .toList();
     }
 
-    static <T extends Comparable<T>> List<T> union(List<T> one, List<T> other) {
+    public static <T extends Comparable<T>> List<T> union(List<T> one, List<T> other) {
         return one.containsAll(other)
                 ? one
                 : Stream.concat(one.stream(), other.stream())

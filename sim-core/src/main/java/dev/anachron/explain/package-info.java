@@ -1,6 +1,6 @@
 /**
- * Stories: why a promise broke, or why a client waited. {@link dev.anachron.explain.Explanation} finds the claims of a story,
- * which are data, and {@link dev.anachron.explain.Narrator} puts them into words. Nothing here knows a protocol.
+ * Stories: why a promise broke, or why a client waited. {@link dev.anachron.explain.story.Explanation} finds the claims of a story,
+ * which are data, and {@link dev.anachron.explain.text.Narrator} puts them into words. Nothing here knows a protocol.
  */
 @NullMarked
 package dev.anachron.explain;

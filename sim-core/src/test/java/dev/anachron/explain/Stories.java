@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.explain.story.Explanation;
+import dev.anachron.explain.text.Narrator;
+
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -15,7 +18,7 @@ public final class Stories {
         return of(subject, verdict, run, Causes.UNKNOWN);
     }
 
-    static List<Evidence> of(String subject, Verdict verdict, Dossier run, Causes causes) {
+    public static List<Evidence> of(String subject, Verdict verdict, Dossier run, Causes causes) {
         return new Narrator(run)
                 .sentences(Explanation.of(subject, verdict, run, causes).stream()
                         .filter(claim -> !(claim instanceof Conclusion.Cause))

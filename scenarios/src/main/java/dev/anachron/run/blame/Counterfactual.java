@@ -10,7 +10,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
 import dev.anachron.explain.Causes;
-import dev.anachron.explain.Explanation;
+import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.history.Operation;

@@ -5,7 +5,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.SingleClients;

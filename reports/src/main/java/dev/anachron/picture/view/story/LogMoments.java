@@ -17,7 +17,7 @@ import dev.anachron.explain.ConsensusClaim.Reported;
 import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.Contents;
+import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;

@@ -6,7 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.WaitStories;
+import dev.anachron.explain.outage.WaitStories;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.layout.TimeScale;

@@ -2,7 +2,7 @@ package dev.anachron.picture.view.story;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.explain.TransactionClaim.Forgotten;

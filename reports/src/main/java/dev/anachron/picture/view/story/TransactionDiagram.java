@@ -2,7 +2,7 @@ package dev.anachron.picture.view.story;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.Deadlock;
 import dev.anachron.explain.TransactionClaim.NoSerialOrder;

@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Copy;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.model.Role;
 import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;

@@ -10,7 +10,7 @@ import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.HeldVersion;
-import dev.anachron.explain.Narrator;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.Step;

@@ -1,0 +1,238 @@
+package dev.anachron.explain.builder;
+
+import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.consensus.DiskSteps;
+import dev.anachron.explain.consensus.LogSteps;
+import dev.anachron.explain.evidence.NodeFacts;
+import dev.anachron.explain.consensus.ProposalSteps;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.consensus.VoteSteps;
+
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.ConsensusClaim.RuleBroken;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.BrokenRule;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The story of a broken invariant or rule: the facts that contradict it, and the decision that led to them. */
+public final class FactStory {
+    private static final int LEADERS_AT_MOST = 2;
+
+    private final StoryBuilder story;
+    private final NodeFacts facts;
+    private final LogSteps logs;
+
+    private FactStory(StoryBuilder story) {
+        this.story = story;
+        this.facts = new NodeFacts(story.part);
+        this.logs = new LogSteps(facts);
+    }
+
+    /** Tells of some facts; the last one broke the invariant. */
+    public static List<Claim> of(List<Noted> shown, StoryBuilder story) {
+        long endNanos = shown.stream().mapToLong(Noted::atNanos).max().orElseThrow();
+        Noted first = shown.get(0);
+        Noted last = shown.get(shown.size() - 1);
+        boolean disagree = shown.size() == 2
+                && shown.stream()
+                        .allMatch(noted -> noted.fact() instanceof Fact.Chosen
+                                || noted.fact() instanceof Fact.Apply);
+        FactStory teller = new FactStory(story);
+        return teller.end(
+                shown,
+                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(first, last),
+                disagree
+                        ? new Disagreed(endNanos, first, last)
+                        : new Conclusion.Broken(endNanos, shown));
+    }
+
+    /** Tells of the step that broke the rule with this name. */
+    public static List<Claim> ofRule(String name, StoryBuilder story) {
+        FactStory teller = new FactStory(story);
+        return story.trace().aftermath().steps().broken().entrySet().stream()
+                .filter(one -> one.getKey().text().equals(name))
+                .flatMap(one -> teller.ofRule(one.getKey(), one.getValue()).stream())
+                .toList();
+    }
+
+    private List<Claim> ofRule(StepRule rule, BrokenRule broken) {
+        // A rule's check sees facts before a slow disk lets them into the trace.
+        List<Noted> shown = broken.facts().stream()
+                .flatMap(seen -> story.trace()
+                        .of(Noted.class)
+                        .filter(noted -> noted.atNanos() >= seen.atNanos()
+                                && noted.node().equals(seen.node())
+                                && noted.fact().equals(seen.fact()))
+                        .limit(1))
+                .toList();
+        boolean known = !shown.isEmpty()
+                && shown.size() == broken.facts().size()
+                && !story.trace().shards().divided();
+        List<? extends Claim> steps =
+                known ? ofStep(rule, shown.get(0), shown.get(shown.size() - 1)) : List.of();
+        return end(
+                shown,
+                steps,
+                new RuleBroken(broken.atNanos(), rule, steps.isEmpty() ? broken.step() : ""));
+    }
+
+    private List<? extends Claim> ofStep(StepRule rule, Noted first, Noted last) {
+        VoteSteps votes = new VoteSteps(facts);
+        ProposalSteps proposals = new ProposalSteps(facts);
+        return switch (rule) {
+            case ONE_VOTE_PER_TERM -> votes.twice(first, last);
+            case ELECTION_RESTRICTION -> list(votes.forOlderLog(last));
+            case ELECTED_BY_QUORUM -> votes.ofRivals(List.of(last));
+            case COMMITTED_ON_QUORUM, COMMITTED_IN_OWN_TERM -> ofCommit(first, last);
+            case ACKNOWLEDGED_ENTRIES_STAY ->
+                last.fact() instanceof Fact.Recover
+                        ? list(new DiskSteps(facts).forgot(first, last))
+                        : list(logs.removal(last));
+            case PROMISES_NEVER_FALL ->
+                !first.equals(last)
+                                && first.fact() instanceof Fact.Accepted
+                                && last.fact() instanceof Fact.Accepted
+                        ? List.of(proposals.brokePromise(
+                                last, BallotSteps.ballot(first), first.atNanos()))
+                        : List.of();
+            case SAFE_PROPOSALS ->
+                last.fact() instanceof Fact.Role
+                        ? List.of(proposals.sameBallot(first, last))
+                        : ofTwo(first, last);
+            case CHOSEN_BY_QUORUM -> List.of(ballots(last).quorum(last));
+            case ONE_STATE_PER_POSITION -> list(logs.restored(last).or(() -> logs.restored(first)));
+            case READS_SEE_COMMITS, READS_CONFIRMED_BY_QUORUM ->
+                list(logs.ofRead(last, askedNanos(last)));
+            case TERMS_NEVER_FALL, TRUE_MATCH_INDEX, SAFE_RECONFIGURATION -> List.of();
+        };
+    }
+
+    private static List<Claim> list(Optional<? extends Claim> step) {
+        return step.isEmpty() ? List.of() : List.of(step.get());
+    }
+
+    private long askedNanos(Noted answer) {
+        Fact.Served served = (Fact.Served) answer.fact();
+        return story.trace()
+                .of(Sent.class)
+                .filter(sent -> sent.message() instanceof Request request
+                        && request.client().equals(served.client())
+                        && request.serial() == served.serial())
+                .findFirst()
+                .map(Sent::atNanos)
+                .orElse(0L);
+    }
+
+    private List<Claim> ofCommit(Noted commit, Noted last) {
+        Fact.Append entry = commit.fact() instanceof Fact.Commit up
+                ? facts.before(commit, commit.node()).entry(up.index())
+                : Contents.entry(commit.fact());
+        return entry == null ? List.of() : logs.ofLost(entry, last.atNanos(), false);
+    }
+
+    private List<Claim> ofOne(Noted noted) {
+        return noted.fact() instanceof Fact.Truncate
+                ? list(logs.removal(noted))
+                : list(logs.outOfOrder(noted));
+    }
+
+    private List<Claim> ofTwo(Noted first, Noted last) {
+        Fact.Append one = Contents.entry(first.fact());
+        Fact.Append other = Contents.entry(last.fact());
+        if (Roles.leads(first.fact()) && Roles.leads(last.fact())) {
+            return new VoteSteps(facts).ofRivals(List.of(first, last));
+        } else if (one != null && other == null && last.fact() instanceof Fact.Snapshot) {
+            return logs.ofLost(one, last.atNanos(), false);
+        } else if (one == null || other == null) {
+            return List.of();
+        } else if (story.trace().events().hasNoted(Fact.Accepted.class)) {
+            return one.content().equals(other.content())
+                    ? List.of()
+                    : ballots(last).of(one.content(), other.content());
+        } else if (one.equals(other)) {
+            return ofKept(last, 1).or(() -> ofKept(first, 1)).orElse(List.of());
+        }
+        List<Noted> rivals = leaders(last.atNanos())
+                .filter(noted -> NodeFacts.epoch(noted) == one.entry().epoch())
+                .toList();
+        if (one.entry().equals(other.entry())
+                && rivals.stream().map(Noted::node).distinct().count() > 1) {
+            return new VoteSteps(facts).ofRivals(rivals);
+        }
+        Noted older = other.entry().epoch() < one.entry().epoch() ? last : first;
+        return ofKept(last, 0)
+                .or(() -> ofKept(first, 0))
+                .or(() -> Stream.of(last, first)
+                        .flatMap(noted -> logs.misplaced(noted, one.entry().position()).stream())
+                        .findFirst()
+                        .map(wrong -> List.<Claim>of(wrong)))
+                .orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
+    }
+
+    /** Tells where an entry came from that a node should have removed; it is this far before the entry of the fact. */
+    private Optional<List<Claim>> ofKept(Noted noted, int before) {
+        return Optional.ofNullable(facts.before(noted, noted.node())
+                        .entry(Contents.entry(noted).entry().position() - before))
+                .flatMap(entry -> logs.kept(noted, entry))
+                .map(kept -> Stream.<Claim>concat(
+                                facts.upTo(noted)
+                                        .filter(one -> one.node().equals(noted.node())
+                                                && one.fact().equals(kept.entry()))
+                                        .limit(1)
+                                        .map(one -> new Step.Stated(one.atNanos(), one)),
+                                Stream.of(kept))
+                        .toList());
+    }
+
+    private BallotSteps ballots(Noted last) {
+        return new BallotSteps(facts, Contents.entry(last).entry().position(), last.atNanos());
+    }
+
+    private Stream<Noted> leaders(long untilNanos) {
+        return story.timeline().leaderships().stream()
+                .map(Span::began)
+                .filter(noted -> noted.atNanos() <= untilNanos);
+    }
+
+    private List<Claim> end(List<Noted> shown, List<? extends Claim> steps, Claim conclusion) {
+        if (steps.stream().noneMatch(Proposed.class::isInstance)) {
+            StoryBuilder.last(leaders(conclusion.atNanos()).toList(), LEADERS_AT_MOST)
+                    .forEach(story::state);
+        }
+        steps.forEach(story::add);
+        if (steps.stream().noneMatch(Quorum.class::isInstance)) {
+            shown.forEach(story::state);
+        }
+        if (steps.isEmpty()) {
+            shown.forEach(story::goBackFrom);
+        }
+        long sinceNanos = Stream.concat(
+                        shown.stream().map(Noted::atNanos), steps.stream().map(Claim::atNanos))
+                .reduce(conclusion.atNanos(), Math::min);
+        return Stream.concat(
+                        story.end(sinceNanos, conclusion.atNanos(), null).stream(),
+                        Stream.of(conclusion))
+                .toList();
+    }
+
+    /** Tells how several nodes came to lead one epoch. */
+    public static void tellRivals(List<Noted> elections, StoryBuilder story) {
+        new VoteSteps(new NodeFacts(story.part)).ofRivals(elections).forEach(story::add);
+    }
+
+}

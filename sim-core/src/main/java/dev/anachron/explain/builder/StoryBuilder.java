@@ -1,0 +1,317 @@
+package dev.anachron.explain.builder;
+
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.evidence.NodeFacts;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.consensus.WrongDecisions;
+
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.CausalGraph.Link;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the steps of a story, and ends every story in the same way: it goes back from the decisive events along their
+ * causes, adds the faults that the violation needs, and puts all in the order of time.
+ */
+public final class StoryBuilder {
+    /** Of a recurring fault, only the latest strikes are told. */
+    private static final int STRIKES_AT_MOST = 2;
+
+    private static final int CHANGES_AT_MOST = 6;
+    private static final int DISTURBED_AT_MOST = 3;
+    private static final int FACTS_AT_MOST = 3;
+
+    /** The request, its answer, and one exchange between nodes. */
+    private static final int NEAR_CAUSES = 4;
+
+    public final Dossier part;
+    public final Causes causes;
+    private final Set<Claim> steps = new LinkedHashSet<>();
+    private final List<TraceEvent> decisive = new ArrayList<>();
+    private final Map<Integer, FaultChanged> strikes = new TreeMap<>();
+
+    public StoryBuilder(Dossier part, Causes causes) {
+        this.part = part;
+        this.causes = causes;
+        timeline()
+                .faults()
+                .forEach(strike -> strikes.putIfAbsent(strike.began().fault(), strike.began()));
+    }
+
+    public Trace trace() {
+        return part.trace();
+    }
+
+    public ClusterTimeline timeline() {
+        return part.timeline();
+    }
+
+    public void add(Claim step) {
+        steps.add(step);
+    }
+
+    public void state(Noted noted) {
+        add(new Step.Stated(noted.atNanos(), noted));
+    }
+
+    /** States the last few facts of a node up to a moment, and returns them. */
+    public List<Noted> stateLastFacts(NodeId node, long untilNanos) {
+        List<Noted> all = trace().of(Noted.class)
+                .filter(noted -> noted.node().equals(node) && noted.atNanos() <= untilNanos)
+                .toList();
+        List<Noted> facts = last(all, FACTS_AT_MOST);
+        facts.forEach(this::state);
+        return facts;
+    }
+
+    /** The story will say what was unusual about the messages that led to this event. */
+    public void goBackFrom(TraceEvent event) {
+        decisive.add(event);
+    }
+
+    /** The latest moment of the story so far, or a later one. */
+    public long latestNanos(long atLeastNanos) {
+        return steps.stream().mapToLong(Claim::atNanos).reduce(atLeastNanos, Math::max);
+    }
+
+    /** The first moment at which all faults of a way had struck; 0 if the ways are not known. */
+    public long enoughNanos() {
+        Map<Integer, Long> struck = new TreeMap<>();
+        timeline()
+                .faults()
+                .forEach(strike -> struck.putIfAbsent(
+                        causes.planned().applyAsInt(strike.began()), strike.fromNanos()));
+        return causes.ways().stream()
+                .mapToLong(way -> way.faults().stream()
+                        .mapToLong(fault -> struck.getOrDefault(fault, 0L))
+                        .max()
+                        .orElse(0))
+                .min()
+                .orElse(0);
+    }
+
+    /** The strike with this number; null for none. */
+    public @Nullable FaultChanged strike(int fault) {
+        return strikes.get(fault);
+    }
+
+    /**
+     * The steps and then the conclusion, if there is one.
+     *
+     * @param sinceNanos faults that had ended before are left out, unless they are known to be needed
+     * @param untilNanos later faults are left out
+     */
+    public List<Claim> end(long sinceNanos, long untilNanos, @Nullable Conclusion conclusion) {
+        decisions()
+                .steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost)
+                .forEach(this::add);
+        new Claims(List.copyOf(steps))
+                .all(ConsensusClaim.Decision.class)
+                .forEach(one -> goBackFrom(one.noted()));
+        addDisturbedCauses();
+        addFaults(sinceNanos, untilNanos);
+        List<Claim> all = new ArrayList<>(steps);
+        all.removeIf(decisions()::covers);
+        all.removeAll(MinorFaults.of(new Claims(all)));
+        StepOrder.sort(all, trace().events());
+        if (conclusion != null) {
+            all.add(conclusion);
+        }
+        return all;
+    }
+
+    private WrongDecisions decisions() {
+        return new WrongDecisions(new NodeFacts(part), new Claims(List.copyOf(steps)));
+    }
+
+    private void addDisturbedCauses() {
+        Set<Claim> found = new LinkedHashSet<>();
+        for (List<Link> links : CausalGraph.causes(trace().events(), decisive).values()) {
+            Optional<Claim> outdated = links.stream()
+                    .limit(1)
+                    .flatMap(link -> outdated(link).stream())
+                    .findFirst();
+            outdated.or(() -> links.stream()
+                            .limit(NEAR_CAUSES)
+                            .flatMap(link -> disturbed(link).stream())
+                            .findFirst())
+                    .ifPresent(found::add);
+        }
+        found.stream().limit(DISTURBED_AT_MOST).forEach(this::add);
+    }
+
+    /** A message names its epoch with the word that the protocol uses in its roles. */
+    private Optional<Claim> outdated(Link link) {
+        if (link.input() instanceof Delivered message) {
+            RoleSpan own = timeline().role(message.to(), message.atNanos() - 1);
+            if (own != null) {
+                long epoch = DescriptionSearch.number(
+                                message.message(), own.role().era())
+                        .orElse(own.epoch());
+                if (epoch < own.epoch()) {
+                    return Optional.of(
+                            new Step.Outdated(message.atNanos(), message, own.role(), epoch));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Claim> disturbed(Link link) {
+        Sent sent = link.sent();
+        if (sent == null || !(link.input() instanceof Delivered message)) {
+            return Optional.empty();
+        }
+        Disturbance disturbance = message.disturbance();
+        Span<ProcessChanged> stop = timeline().stop(message.to(), message.arrivedNanos());
+        FaultChanged fault = strike(
+                disturbance != null
+                        ? disturbance.fault()
+                        : stop != null ? stop.began().fault() : TraceEvent.NO_FAULT);
+        return fault != null && causes.needs(fault)
+                ? Optional.of(new Step.Disturbed(message.atNanos(), message, sent.atNanos()))
+                : Optional.empty();
+    }
+
+    private void addFaults(long sinceNanos, long untilNanos) {
+        ways(sinceNanos, untilNanos).stream()
+                .flatMap(way -> way.clocks().stream())
+                .forEach(this::addClock);
+        Stream.concat(
+                        strikes(sinceNanos, untilNanos).stream(),
+                        timeline().faults().stream().filter(this::isNamed))
+                .distinct()
+                .collect(Collectors.groupingBy(
+                        strike -> causes.planned().applyAsInt(strike.began()),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .values()
+                .forEach(all -> last(named(all), STRIKES_AT_MOST)
+                        .forEach(strike -> addFault(strike, untilNanos)));
+    }
+
+    /** The strikes of one fault that ended messages in this story; all if none did. */
+    private List<Span<FaultChanged>> named(List<Span<FaultChanged>> all) {
+        List<Span<FaultChanged>> named = all.stream().filter(this::isNamed).toList();
+        return named.isEmpty() ? all : named;
+    }
+
+    private boolean isNamed(Span<FaultChanged> strike) {
+        return steps.stream()
+                .anyMatch(step ->
+                        step instanceof Path.Messages some && strike.began().equals(some.fault()));
+    }
+
+    /** The strikes that belong to a story about this time. If the causes are not known, those are all that lasted into it. */
+    public List<Span<FaultChanged>> strikes(long sinceNanos, long untilNanos) {
+        List<Causes.Way> ways = ways(sinceNanos, untilNanos);
+        return timeline().faults().stream()
+                .filter(strike -> strike.fromNanos() <= untilNanos)
+                .filter(strike -> causes.known()
+                        ? ways.stream().anyMatch(way -> causes.has(way, strike.began()))
+                        : causes.needs(strike.began()) && lasts(strike, sinceNanos))
+                .toList();
+    }
+
+    /** Of several ways, a story is about those that had struck completely, and best about those that still acted. */
+    public List<Causes.Way> ways(long sinceNanos, long untilNanos) {
+        List<Span<FaultChanged>> before = timeline().faults().stream()
+                .filter(strike -> strike.fromNanos() <= untilNanos)
+                .toList();
+        Set<Integer> struck = before.stream()
+                .map(strike -> causes.planned().applyAsInt(strike.began()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<Causes.Way> whole = causes.ways().stream()
+                .filter(way -> struck.containsAll(way.faults()))
+                .toList();
+        List<Causes.Way> acting = whole.stream()
+                .filter(way -> way.faults().isEmpty()
+                        || before.stream()
+                                .anyMatch(strike -> causes.has(way, strike.began())
+                                        && lasts(strike, sinceNanos)))
+                .toList();
+        return !acting.isEmpty() ? acting : whole.isEmpty() ? causes.ways() : whole;
+    }
+
+    private static boolean lasts(Span<FaultChanged> strike, long sinceNanos) {
+        return strike.toNanos() >= sinceNanos || strike.began().description().lies();
+    }
+
+    private void addClock(NodeId node) {
+        trace().of(ClockChanged.class)
+                .filter(clock -> clock.node().equals(node))
+                .findFirst()
+                .ifPresent(clock -> add(new Step.Clock(clock.atNanos(), clock)));
+    }
+
+    /** A fault without sentences of its own is told by what it did to processes. */
+    private void addFault(Span<FaultChanged> strike, long untilNanos) {
+        boolean began = addSentence(strike.began());
+        if (strike.toNanos() <= untilNanos
+                && strike.ended() instanceof FaultChanged end
+                && addSentence(end)) {
+            return;
+        }
+        Map<List<Object>, List<ProcessChanged>> together = trace().of(ProcessChanged.class)
+                .filter(change ->
+                        change.fault() == strike.began().fault() && change.atNanos() <= untilNanos)
+                .filter(change -> !began
+                        || change.change() != ProcessChanged.Change.CRASHED
+                        || change.atNanos() > strike.fromNanos())
+                .collect(Collectors.groupingBy(
+                        change -> List.of(change.atNanos(), change.change()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        for (List<ProcessChanged> changes : last(List.copyOf(together.values()), CHANGES_AT_MOST)) {
+            ProcessChanged first = changes.get(0);
+            add(new Step.Processes(
+                    first.atNanos(),
+                    first.change(),
+                    changes.stream().map(ProcessChanged::node).toList(),
+                    first.fault()));
+        }
+    }
+
+    private boolean addSentence(FaultChanged event) {
+        boolean hasOne = !event.description().sentence().isEmpty();
+        if (hasOne) {
+            add(new Step.Fault(event.atNanos(), event));
+        }
+        return hasOne;
+    }
+
+    public static <T> List<T> last(List<T> all, int count) {
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+}

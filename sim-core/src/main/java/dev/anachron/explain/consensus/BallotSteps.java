@@ -1,0 +1,145 @@
+package dev.anachron.explain.consensus;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the decision by which an instance of Paxos or PBFT got a second value. */
+public final class BallotSteps {
+    private final NodeFacts facts;
+
+    /** The acceptances and decisions of the instance, in order. */
+    private final List<Noted> all;
+
+    public BallotSteps(NodeFacts facts, long instance, long untilNanos) {
+        this.facts = facts;
+        this.all = facts.upTo(untilNanos)
+                .filter(noted -> (noted.fact() instanceof Fact.Accepted
+                                || noted.fact() instanceof Fact.Chosen)
+                        && Contents.entry(noted).entry().position() == instance)
+                .toList();
+    }
+
+    public static long ballot(Noted noted) {
+        return Contents.entry(noted).entry().epoch();
+    }
+
+    private static Described value(Noted noted) {
+        return Contents.entry(noted).content();
+    }
+
+    private static Stream<Noted> acceptances(List<Noted> some) {
+        return some.stream().filter(noted -> noted.fact() instanceof Fact.Accepted);
+    }
+
+    /** For a decided value and the first other one that was decided, or accepted after it; empty if there is none. */
+    List<Claim> ofValue(Described decided) {
+        long ballot = outcome(decided).map(this::quorum).map(Quorum::ballot).orElse(0L);
+        return all.stream()
+                .filter(noted -> !value(noted).equals(decided)
+                        && (noted.fact() instanceof Fact.Chosen || ballot(noted) >= ballot))
+                .findFirst()
+                .map(other -> of(decided, value(other)))
+                .orElse(List.of());
+    }
+
+    public List<Claim> of(Described one, Described other) {
+        List<Quorum> quorums = Stream.of(one, other)
+                .flatMap(value -> outcome(value).stream())
+                .map(this::quorum)
+                .sorted(Comparator.comparingLong(Quorum::ballot).thenComparingLong(Quorum::atNanos))
+                .toList();
+        List<Claim> steps = new ArrayList<>();
+        if (quorums.size() < 2 || acceptances(all).findAny().isEmpty()) {
+            return steps;
+        }
+        Quorum earlier = quorums.get(0);
+        List<Noted> kept = acceptances(all)
+                .filter(noted -> value(noted).equals(value(earlier.noted()))
+                        && ballot(noted) >= earlier.ballot())
+                .toList();
+        // Later ballots rightly repeat the second value, so the mistake is in the lowest one.
+        Optional<Noted> rival = acceptances(all)
+                .filter(noted -> !value(noted).equals(value(earlier.noted()))
+                        && ballot(noted) >= earlier.ballot())
+                .sorted(Comparator.comparingLong(BallotSteps::ballot))
+                .findFirst();
+        if (rival.isPresent() && !kept.isEmpty()) {
+            ProposalSteps proposals = new ProposalSteps(facts);
+            steps.addAll(
+                    ballot(rival.get()) == earlier.ballot()
+                            ? proposals.ofOneBallot(kept.get(0), rival.get())
+                            : proposals.ofHigherBallot(kept, rival.get()));
+        }
+        quorums.forEach(quorum -> miscounted(quorum).ifPresent(steps::add));
+        steps.addAll(quorums);
+        return steps;
+    }
+
+    /** A reply from before the ballot that made up for a missing acceptor. */
+    private Optional<ConsensusClaim.Miscounted> miscounted(Quorum few) {
+        Noted decision = few.noted();
+        return acceptances(all)
+                .filter(noted -> few.byMinority()
+                        && decision.fact() instanceof Fact.Chosen
+                        && noted.node().equals(decision.node())
+                        && ballot(noted) == few.ballot())
+                .findFirst()
+                .flatMap(own -> new Replies(own.node(), decision, facts.part())
+                        .askedBefore(
+                                own.atNanos(),
+                                decision,
+                                node -> !few.acceptors().contains(node)));
+    }
+
+    /** The first decision for a value, or else its last acceptance. */
+    private Optional<Noted> outcome(Described value) {
+        List<Noted> its =
+                all.stream().filter(noted -> value(noted).equals(value)).toList();
+        return its.stream()
+                .filter(noted -> noted.fact() instanceof Fact.Chosen)
+                .findFirst()
+                .or(() -> its.stream().reduce((one, later) -> later));
+    }
+
+    public Quorum quorum(Noted decision) {
+        SortedMap<Long, SortedSet<NodeId>> byBallot = new TreeMap<>();
+        acceptances(all.subList(0, all.indexOf(decision) + 1))
+                .filter(noted -> value(noted).equals(value(decision)))
+                .forEach(noted -> byBallot.computeIfAbsent(ballot(noted), unused -> new TreeSet<>())
+                        .add(noted.node()));
+        long best = byBallot.entrySet().stream()
+                .reduce((one, later) -> 2 * one.getValue().size() > facts.nodes()
+                                || one.getValue().size() > later.getValue().size()
+                        ? one
+                        : later)
+                .map(Map.Entry::getKey)
+                .orElse(ballot(decision));
+        List<NodeId> acceptors = List.copyOf(byBallot.getOrDefault(best, new TreeSet<>()));
+        return new Quorum(
+                decision.atNanos(),
+                decision,
+                facts.trigger(decision).map(message -> message.message().type()).orElse(""),
+                best,
+                acceptors,
+                facts.nodes());
+    }
+}

@@ -1,0 +1,85 @@
+package dev.anachron.explain.consensus;
+
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
+
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Saved;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Optional;
+
+/** Finds out whether a node had saved what it acknowledged and then lost in a crash. */
+public record DiskSteps(NodeFacts facts) {
+    /** Empty if the node had not acknowledged it, or if its records do not show what they contain. */
+    Optional<Forgot> forgot(Noted stored, long crashNanos) {
+        Trace trace = facts.part().trace();
+        if (!isAcknowledged(stored, crashNanos)) {
+            return Optional.empty();
+        }
+        long sinceNanos = facts.trigger(stored).map(Delivered::atNanos).orElse(stored.atNanos());
+        boolean savedAny = false;
+        boolean recognised = false;
+        for (TraceEvent event : trace.events()) {
+            if (event.atNanos() > crashNanos) {
+                break;
+            } else if (event instanceof Saved saved) {
+                boolean own = saved.node().equals(stored.node()) && saved.atNanos() >= sinceNanos;
+                boolean has = has(saved, stored);
+                if (own && has) {
+                    return Optional.of(new Forgot(stored.atNanos(), stored, true, crashNanos));
+                }
+                savedAny |= own;
+                recognised |= has;
+            }
+        }
+        return savedAny && !recognised
+                ? Optional.empty()
+                : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos));
+    }
+
+    private static boolean has(Saved saved, Noted stored) {
+        return stored.fact() instanceof Fact.Snapshot snapshot
+                ? DescriptionSearch.saysVersion(saved.durable(), snapshot.last())
+                : new Contents(saved.durable()).has(Contents.entry(stored));
+    }
+
+    /** It answered the message that brought the entry, or executed the entry. */
+    private boolean isAcknowledged(Noted stored, long crashNanos) {
+        Fact.Append entry = Contents.entry(stored.fact());
+        if (entry == null && !(stored.fact() instanceof Fact.Snapshot)) {
+            return false;
+        }
+        return facts.trigger(stored)
+                        .filter(message -> facts.part()
+                                .trace()
+                                .of(Sent.class)
+                                .takeWhile(sent -> sent.atNanos() <= crashNanos)
+                                .anyMatch(sent -> sent.cause() == stored.cause()
+                                        && sent.to().equals(message.from())))
+                        .isPresent()
+                || (entry != null
+                        && facts.upTo(crashNanos)
+                                .anyMatch(noted -> noted.node().equals(stored.node())
+                                        && noted.fact() instanceof Fact.Apply apply
+                                        && apply.entry().position()
+                                                == entry.entry().position()
+                                        && apply.content().equals(entry.content())));
+    }
+
+    /** Likewise for the last crash before a node reported its disk. */
+    public Optional<Forgot> forgot(Noted stored, Noted recovery) {
+        return facts.part()
+                .timeline()
+                .crashes(stored.node(), stored.atNanos())
+                .filter(crash -> crash.fromNanos() <= recovery.atNanos())
+                .reduce((one, later) -> later)
+                .flatMap(crash -> forgot(stored, crash.fromNanos()));
+    }
+}

@@ -1,0 +1,238 @@
+package dev.anachron.explain.consensus;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
+
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.ConsensusClaim.BrokePromise;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.ConsensusClaim.SameBallot;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Goes back from a second value to its proposer, and to the replies that should have told it of the first one. */
+public record ProposalSteps(NodeFacts facts) {
+    private static final List<FaultType> DISKS = List.of(FaultType.DISK, FaultType.POWER_CUT);
+
+    /**
+     * The first message with a proposal.
+     *
+     * @param began the event with which its sender ended the first phase
+     */
+    private record Proposal(Sent sent, TraceEvent began) {}
+
+    /** Empty if the value was altered on its way, or if messages do not describe their values. */
+    private Optional<Proposal> proposal(Noted accepted) {
+        Fact.Append entry = Contents.entry(accepted);
+        long id = facts.trigger(accepted).map(Delivered::id).orElse(-1L);
+        List<Sent> carriers = facts.part()
+                .trace()
+                .of(Sent.class)
+                .takeWhile(sent -> sent.atNanos() <= accepted.atNanos())
+                .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
+                        && new Contents(sent.message()).has(entry))
+                .toList();
+        Optional<Sent> own = carriers.stream().filter(sent -> sent.id() != id).findFirst();
+        // A promise may have the value, too, but only a proposal goes to several nodes.
+        return own.filter(sent -> role(sent, accepted).isPresent())
+                .or(() -> carriers.stream().filter(this::isBroadcast).findFirst())
+                .map(sent -> new Proposal(
+                        sent, role(sent, accepted).map(TraceEvent.class::cast).orElse(sent)));
+    }
+
+    private boolean isBroadcast(Sent one) {
+        return facts.part()
+                .trace()
+                .of(Sent.class)
+                .takeWhile(sent -> sent.atNanos() <= one.atNanos())
+                .anyMatch(sent -> sent.cause() == one.cause()
+                        && !sent.to().equals(one.to())
+                        && sent.message().type().equals(one.message().type()));
+    }
+
+    /** The role with which the sender had the right to propose: that of a leader, or the second one of its ballot. */
+    private Optional<Noted> role(Sent sent, Noted accepted) {
+        List<Noted> roles = roles(BallotSteps.ballot(accepted), sent.atNanos())
+                .filter(noted -> noted.node().equals(sent.from()))
+                .toList();
+        return roles.stream()
+                .reduce((one, later) -> later)
+                .filter(last -> roles.size() > 1 || Roles.leads(last.fact()));
+    }
+
+    private Stream<Noted> roles(long ballot, long untilNanos) {
+        return facts.upTo(untilNanos)
+                .filter(noted -> noted.fact() instanceof Fact.Role role
+                        && role.epoch() == ballot
+                        && (role.leads() || role.stands()));
+    }
+
+    /** Two values were accepted in one ballot. */
+    List<Claim> ofOneBallot(Noted one, Noted other) {
+        List<Claim> steps = new ArrayList<>();
+        List<Noted> roles = roles(BallotSteps.ballot(one), Math.max(one.atNanos(), other.atNanos()))
+                .toList();
+        List<NodeId> proposers = new ArrayList<>();
+        for (Noted accepted : List.of(one, other)) {
+            proposal(accepted).ifPresent(proposal -> {
+                proposers.add(proposal.sent().from());
+                steps.add(proposed(proposal, accepted, round(replies(proposal), accepted)));
+            });
+        }
+        List<Noted> theirs = roles.stream()
+                .filter(role -> proposers.size() == 2 && proposers.contains(role.node()))
+                .toList();
+        theirs.stream()
+                .map(role -> sameBallot(theirs.get(0), role))
+                .filter(same -> proposers.get(0).equals(proposers.get(1))
+                        ? same.restarted()
+                        : !same.noted().node().equals(same.first().node()))
+                .findFirst()
+                .ifPresent(steps::add);
+        return steps;
+    }
+
+    public SameBallot sameBallot(Noted first, Noted second) {
+        return new SameBallot(
+                second.atNanos(),
+                second,
+                first,
+                facts.crashedBetween(second.node(), first.atNanos(), second.atNanos()));
+    }
+
+    /**
+     * A higher ballot has another value.
+     *
+     * @param kept the acceptances of the value that it had to keep
+     */
+    List<Claim> ofHigherBallot(List<Noted> kept, Noted rival) {
+        return proposal(rival)
+                .map(proposal -> ofHigherBallot(
+                        kept.stream()
+                                .filter(noted ->
+                                        BallotSteps.ballot(noted) < BallotSteps.ballot(rival))
+                                .toList(),
+                        rival,
+                        proposal))
+                .orElse(List.of());
+    }
+
+    private List<Claim> ofHigherBallot(List<Noted> kept, Noted rival, Proposal proposal) {
+        Replies replies = replies(proposal);
+        List<Replies.Reply> round = round(replies, rival);
+        Noted decision = proposal.began() instanceof Noted role ? role : rival;
+        List<Replies.Reply> promises = round.stream()
+                .filter(reply -> reply.type().equals(round.get(round.size() - 1).type())
+                        && replies.flaw(reply, round, decision).isEmpty())
+                .toList();
+        List<Claim> steps = new ArrayList<>();
+        if (2 * (promises.size() + 1) <= facts.nodes()
+                && decision.node().equals(proposal.sent().from())) {
+            round.stream()
+                    .flatMap(reply -> replies.flaw(reply, round, decision).stream())
+                    .reduce((one, later) -> later)
+                    .ifPresent(steps::add);
+        }
+        if (steps.isEmpty()) {
+            steps.addAll(ofPromises(promises, kept, BallotSteps.ballot(rival)));
+        }
+        if (steps.isEmpty()) {
+            kept.stream()
+                    .filter(noted -> noted.node().equals(proposal.sent().from()))
+                    .findFirst()
+                    .flatMap(own -> own.cause() > rival.cause()
+                            ? Optional.<Claim>of(brokePromise(
+                                    own,
+                                    BallotSteps.ballot(rival),
+                                    proposal.sent().atNanos()))
+                            : forgot(own, rival.atNanos()))
+                    .ifPresent(steps::add);
+        }
+        steps.add(proposed(proposal, rival, round));
+        return steps;
+    }
+
+    /** A node in both quorums reported the value, left it out, or accepted it only after its promise. */
+    private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
+        List<Claim> steps = new ArrayList<>();
+        for (Replies.Reply reply : promises) {
+            List<Noted> its = kept.stream()
+                    .filter(noted -> noted.node().equals(reply.from()))
+                    .toList();
+            Noted accepted = its.stream()
+                    .filter(noted -> noted.cause() < reply.sent().cause())
+                    .reduce((one, later) -> later)
+                    .orElse(null);
+            Delivered message = reply.message();
+            if (accepted != null && new Contents(message.message()).has(Contents.entry(accepted))) {
+                return List.of(new Reported(message.atNanos(), message, accepted, true));
+            } else if (steps.isEmpty()
+                    && accepted != null
+                    && !DescriptionSearch.saysVersion(
+                            message.message(), Contents.entry(accepted).entry())) {
+                forgot(accepted, reply.sent().atNanos()).ifPresent(steps::add);
+                steps.add(new Reported(message.atNanos(), message, accepted, false));
+            } else if (steps.isEmpty() && accepted == null && !its.isEmpty()) {
+                steps.add(brokePromise(its.get(0), ballot, reply.sent().atNanos()));
+            }
+        }
+        return steps;
+    }
+
+    private Optional<Claim> forgot(Noted accepted, long untilNanos) {
+        // A restart may report only decisions, so a saved value counts as lost only after a fault
+        // of a disk.
+        return facts.upTo(untilNanos)
+                .filter(noted -> noted.atNanos() > accepted.atNanos()
+                        && noted.node().equals(accepted.node())
+                        && noted.fact() instanceof Fact.Recover recover
+                        && recover.lastIndex()
+                                < Contents.entry(accepted).entry().position())
+                .findFirst()
+                .flatMap(recovery -> new DiskSteps(facts).forgot(accepted, recovery))
+                .filter(forgot -> !forgot.saved()
+                        || facts.part().timeline().faults().stream()
+                                .anyMatch(fault -> fault.fromNanos() <= untilNanos
+                                        && DISKS.contains(
+                                                fault.began().description().type())))
+                .map(Claim.class::cast);
+    }
+
+    public BrokePromise brokePromise(Noted accepted, long ballot, long promisedNanos) {
+        return new BrokePromise(
+                accepted.atNanos(),
+                accepted,
+                ballot,
+                promisedNanos,
+                facts.crashedBetween(accepted.node(), promisedNanos, accepted.atNanos()));
+    }
+
+    private Replies replies(Proposal proposal) {
+        return new Replies(proposal.sent().from(), proposal.began(), facts.part());
+    }
+
+    private List<Replies.Reply> round(Replies replies, Noted accepted) {
+        return replies.round(Roles.era(facts.part().trace()), BallotSteps.ballot(accepted));
+    }
+
+    private static Proposed proposed(Proposal proposal, Noted accepted, List<Replies.Reply> round) {
+        return new Proposed(
+                proposal.sent().atNanos(),
+                accepted,
+                proposal.sent().from(),
+                round.stream().map(Replies.Reply::from).distinct().sorted().toList());
+    }
+}

@@ -1,0 +1,159 @@
+package dev.anachron.explain.consensus;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.evidence.NodeFacts;
+import dev.anachron.explain.Step;
+
+import dev.anachron.trace.Trace;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.Members;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the votes and replies that made a leader, and the wrong ones among them. */
+public record VoteSteps(NodeFacts facts) {
+    private static final Comparator<Version> UP_TO_DATE =
+            Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
+
+    /** The votes of other nodes that a leader had when it was elected. */
+    List<Noted> votes(Noted election) {
+        return votes(election, facts.part().trace()).toList();
+    }
+
+    Elected elected(Noted election, Fact.@Nullable Append lacked) {
+        return new Elected(
+                election.atNanos(),
+                election,
+                votes(election).stream().map(Noted::node).distinct().sorted().toList(),
+                facts.nodes(),
+                lacked);
+    }
+
+    /** Why a node led without a majority of all nodes. */
+    Optional<? extends Claim> shortfall(Elected elected) {
+        if (!elected.byMinority() || !facts.part().trace().events().hasNoted(Fact.Voted.class)) {
+            return Optional.empty();
+        }
+        Noted election = elected.noted();
+        Optional<Members> members = facts.members(election);
+        if (members.filter(some -> some.members().size() < 2 * (elected.voters().size() + 1))
+                .isPresent()) {
+            return members;
+        }
+        Fact.Role role = (Fact.Role) election.fact();
+        Replies replies = new Replies(election.node(), election, facts.part());
+        List<Replies.Reply> round = replies.round(role.era(), role.epoch());
+        return round.stream()
+                .flatMap(reply -> replies.flaw(reply, round, election).stream())
+                .filter(one -> one.decided() || one.flaw() != Miscounted.Flaw.REFUSAL)
+                .reduce((one, later) -> later);
+    }
+
+    /** How several nodes came to lead one epoch. */
+    public List<Claim> ofRivals(List<Noted> elections) {
+        List<Claim> steps = new ArrayList<>();
+        Noted last = elections.get(elections.size() - 1);
+        List<NodeId> rivals = elections.stream().map(Noted::node).toList();
+        Map<NodeId, Noted> firsts = new TreeMap<>();
+        for (Noted vote : facts.upTo(last)
+                .filter(noted -> isVote(noted)
+                        && NodeFacts.epoch(noted) == NodeFacts.epoch(last)
+                        && rivals.contains(NodeFacts.candidate(noted)))
+                .toList()) {
+            Noted first = firsts.putIfAbsent(vote.node(), vote);
+            if (steps.isEmpty()
+                    && first != null
+                    && !NodeFacts.candidate(first).equals(NodeFacts.candidate(vote))) {
+                steps.addAll(twice(first, vote));
+            }
+        }
+        for (Noted election : elections) {
+            Elected elected = elected(election, null);
+            shortfall(elected).ifPresent(steps::add);
+            steps.add(elected);
+        }
+        return steps;
+    }
+
+    private static boolean isVote(Noted noted) {
+        return noted.fact() instanceof Fact.Voted
+                || (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.CANDIDATE);
+    }
+
+    /** Both votes, and a change of role between them, at which a node may forget its vote without a crash. */
+    public List<Claim> twice(Noted first, Noted second) {
+        boolean restarted = facts.crashedBetween(second.node(), first.atNanos(), second.atNanos());
+        List<Claim> steps = new ArrayList<>(List.of(new Step.Stated(first.atNanos(), first)));
+        facts.upTo(second)
+                .filter(noted -> !restarted
+                        && noted.node().equals(second.node())
+                        && noted.cause() > first.cause()
+                        && noted.fact() instanceof Fact.Role)
+                .findFirst()
+                .ifPresent(role -> steps.add(new Step.Stated(role.atNanos(), role)));
+        steps.add(new VotedTwice(second.atNanos(), second, first, restarted));
+        return steps;
+    }
+
+    public Optional<VotedForOlderLog> forOlderLog(Noted vote) {
+        Version own = facts.before(vote, vote.node()).lastEntry();
+        Version theirs = facts.before(vote, NodeFacts.candidate(vote)).lastEntry();
+        return UP_TO_DATE.compare(theirs, own) < 0
+                ? Optional.of(new VotedForOlderLog(vote.atNanos(), vote, own, theirs))
+                : Optional.empty();
+    }
+
+    /** For protocols in which the winner of an election appoints the leader. */
+    Optional<PassedOver> passedOver(Noted election) {
+        List<Noted> votes = facts.upTo(election)
+                .filter(noted -> noted.fact() instanceof Fact.Voted vote
+                        && vote.epoch() == NodeFacts.epoch(election))
+                .toList();
+        NodeId winner = facts.trigger(election).map(Delivered::from).orElse(election.node());
+        if (winner.equals(election.node())
+                || votes.stream()
+                        .noneMatch(vote -> vote.node().equals(election.node())
+                                && NodeFacts.candidate(vote).equals(winner))) {
+            return Optional.empty();
+        }
+        Version own = facts.before(election, election.node()).lastEntry();
+        return Stream.concat(Stream.of(winner), votes.stream().map(Noted::node))
+                .map(voter -> new PassedOver(
+                        election.atNanos(),
+                        election,
+                        voter,
+                        own,
+                        facts.before(election, voter).lastEntry()))
+                .filter(over -> UP_TO_DATE.compare(own, over.voters()) < 0)
+                .findFirst();
+    }
+
+    /** The votes that a leader had got when it was elected. */
+    public static Stream<Noted> votes(Noted election, Trace trace) {
+        return trace.of(Noted.class)
+                .takeWhile(noted -> noted.atNanos() <= election.atNanos())
+                .filter(noted -> noted.fact() instanceof Fact.Voted vote
+                        && vote.candidate().equals(election.node())
+                        && vote.epoch() == NodeFacts.epoch(election)
+                        && !noted.node().equals(election.node())
+                        && (noted.atNanos() < election.atNanos()
+                                || noted.cause() <= election.cause()));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.anachron.explain.consensus;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.NodeFacts;
+import dev.anachron.explain.Step;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Decision;
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.ConsensusClaim.Removed;
+import dev.anachron.explain.ConsensusClaim.Unready;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Events;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Adds the decision of a consensus protocol to a story that tells only the damage: a lost write or a wrong answer. */
+public record WrongDecisions(NodeFacts facts, Claims story) {
+    private static final int CHANGES_AT_MOST = 2;
+
+    /**
+     * The further steps; empty if no decision stands out.
+     *
+     * @param lost whether the story is about a change that is missing at the end of the run
+     */
+    public List<Claim> steps(long untilNanos, boolean lost) {
+        Events events = facts.part().trace().events();
+        if (story.has(ConsensusClaim.class)
+                || !(events.hasNoted(Fact.Append.class) || events.hasNoted(Fact.Accepted.class))) {
+            return List.of();
+        }
+        for (Copy.Made made : story.all(Copy.Made.class).limit(CHANGES_AT_MOST).toList()) {
+            Fact.Append entry = Contents.entry(made.noted().fact());
+            List<Claim> steps = entry == null ? List.of() : ofEntry(entry, untilNanos, lost);
+            if (!steps.isEmpty()) {
+                return steps;
+            }
+        }
+        return story
+                .last(Claim.OfOperation.class)
+                .filter(answer -> !lost && events.hasNoted(Fact.Snapshot.class))
+                .flatMap(answer -> firstRepetition(answer.operation()))
+                .flatMap(new LogSteps(facts)::restored)
+                .map(Claim.class::cast)
+                .or(() -> story.first(Step.Answered.class)
+                        .filter(answer -> story.has(Copy.Made.class))
+                        .flatMap(this::ofAnswer))
+                .stream()
+                .toList();
+    }
+
+    private List<Claim> ofEntry(Fact.Append entry, long untilNanos, boolean lost) {
+        Events events = facts.part().trace().events();
+        if (events.hasNoted(Fact.Accepted.class)) {
+            return new BallotSteps(facts, entry.entry().position(), untilNanos)
+                    .ofValue(entry.content());
+        } else if (lost || story.has(Copy.Gone.class) || story.has(Copy.ElectedWithout.class)) {
+            return new LogSteps(facts)
+                    .ofLost(
+                            entry,
+                            lost && untilNanos >= events.endNanos() ? SimTime.NEVER : untilNanos,
+                            story.has(Step.Acknowledged.class));
+        }
+        return List.of();
+    }
+
+    private Optional<Claim> ofAnswer(Step.Answered answer) {
+        LogSteps logs = new LogSteps(facts);
+
+        return facts.upTo(answer.atNanos())
+                .filter(noted -> noted.atNanos() == answer.atNanos()
+                        && noted.node().equals(answer.server())
+                        && noted.fact() instanceof Fact.Served served
+                        && served.client().equals(answer.operation().client()))
+                .findFirst()
+                .flatMap(served -> logs.ofRead(served, answer.operation().invokedNanos()))
+                .map(Claim.class::cast)
+                .filter(step -> !(step instanceof Unready)
+                        || story.all(Copy.Behind.class).anyMatch(Copy.Behind::logged));
+    }
+
+    /** The first change of the answer's object that its node executed at a second position. */
+    private Optional<Noted> firstRepetition(Operation answer) {
+        Map<Described, Version> firsts = CausalGraph.recent();
+        for (Noted noted : facts.part().trace().events().noted(Fact.Apply.class)) {
+            Fact.Apply apply = (Fact.Apply) noted.fact();
+            Command command = apply.command();
+            if (noted.atNanos() <= answer.returnedNanos()
+                    && apply.effective()
+                    && command != null
+                    && !command.readsOnly()
+                    && command.key().equals(answer.command().key())) {
+                Version first = firsts.putIfAbsent(apply.content(), apply.entry());
+                if (first != null
+                        && first.precedes(apply.entry())
+                        && noted.node().equals(answer.servedBy())) {
+                    return Optional.of(noted);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a claim about a decision tells the same as this step. */
+    public boolean covers(Claim step) {
+        if (step instanceof Step.Stated stated) {
+            Noted noted = stated.noted();
+            return story.all(Decision.class)
+                            .anyMatch(one ->
+                                    one.noted().equals(noted) && !(one instanceof Miscounted))
+                    || (noted.fact() instanceof Fact.Voted
+                            && !story.has(VotedTwice.class)
+                            && story.has(Decision.class));
+        } else if (step instanceof Copy.Gone gone) {
+            return (gone.event() instanceof Noted
+                            && (story.has(Proposed.class)
+                                    || (story.has(Elected.class)
+                                            && !story.first(Copy.Gone.class)
+                                                    .equals(Optional.of(gone)))))
+                    || story.all(Removed.class)
+                            .anyMatch(one -> one.noted().equals(gone.event())
+                                    && gone.nodes().size() == 1);
+        } else if (step instanceof Copy.Made || step instanceof Copy.Holders) {
+            return story.has(Committed.class) || story.has(Quorum.class);
+        } else if (step instanceof Step.Disturbed late) {
+            Disturbance how = late.message().disturbance();
+            return (how == null || how.effect() != Disturbance.Effect.ALTERED)
+                    && (story.has(Proposed.class)
+                            || story.all(Miscounted.class)
+                                    .anyMatch(one -> one.reply().equals(late.message())));
+        } else if (step instanceof Copy.ElectedWithout) {
+            return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
+        }
+        return step instanceof Step.Outdated
+                ? story.has(Miscounted.class) || story.has(Quorum.class)
+                : step instanceof Copy.InPlace && story.has(Quorum.class);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.anachron.explain.coordination;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.CoordinationClaim;
+
+import java.util.NavigableMap;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.ZnodeRequest;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.coordination.Wakings;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Znodes;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds nodes that stay in the queue for a lock although their owners no longer use them. */
+final class AbandonedNodes {
+    private AbandonedNodes() {}
+
+    /** The node that was first in the queue during the second half of a client's wait, if it was such a node. */
+    static Optional<Claim> blocking(NodeId client, long fromNanos, long toNanos, Dossier run) {
+        if (!Wakings.possible(run)) {
+            return Optional.empty();
+        }
+        long middleNanos = fromNanos + (toNanos - fromNanos) / 2;
+        return run.history().operations().stream()
+                .filter(one -> one.client().equals(client)
+                        && one.command() instanceof Command.Acquire
+                        && one.invokedNanos() <= middleNanos
+                        && one.returnedNanos() >= toNanos)
+                .findFirst()
+                .map(one -> one.command().key())
+                .flatMap(lock -> abandoned(
+                                lock, queue(lock, middleNanos, toNanos, run.trace()), toNanos, run)
+                        .or(() -> timedOut(lock, middleNanos, toNanos, run.trace())
+                                .filter(owner -> !owner.client().equals(client))));
+    }
+
+    /** The creations of the nodes that were there from one moment to another, in their order. */
+    private static List<Noted> queue(String lock, long fromNanos, long toNanos, Trace trace) {
+        NavigableMap<Long, Noted> byToken = new TreeMap<>();
+        Set<Long> gone = new TreeSet<>();
+        trace.of(Noted.class).takeWhile(noted -> noted.atNanos() <= toNanos).forEach(noted -> {
+            if (noted.atNanos() <= fromNanos
+                    && noted.fact() instanceof Fact.Apply apply
+                    && apply.effective()
+                    && apply.command() instanceof ZnodeRequest asked
+                    && asked.verb() == ZnodeRequest.Verb.CREATE_NUMBERED
+                    && asked.key().startsWith(lock + "/")) {
+                byToken.putIfAbsent(apply.entry().position(), noted);
+            } else if (noted.fact() instanceof Fact.Lease lease
+                    && lease.change() != Fact.Lease.Change.GIVEN) {
+                gone.add(lease.token());
+            }
+        });
+        gone.forEach(byToken::remove);
+        return List.copyOf(byToken.values());
+    }
+
+    private static Optional<Claim> abandoned(
+            String lock, List<Noted> queue, long untilNanos, Dossier run) {
+        if (queue.isEmpty()) {
+            return Optional.empty();
+        }
+        Fact.Apply head = (Fact.Apply) queue.get(0).fact();
+        ZnodeRequest creation = creation(queue.get(0));
+        Command release = new Command.Release(lock, head.entry().position());
+        boolean stillListed = run.trace()
+                .of(Noted.class)
+                .noneMatch(noted -> noted.atNanos() <= untilNanos
+                        && noted.fact() instanceof Fact.Apply apply
+                        && apply.command() instanceof ZnodeRequest asked
+                        && asked.session().equals(creation.session())
+                        && head.entry().precedes(apply.entry())
+                        && (asked.verb() == ZnodeRequest.Verb.DELETE
+                                || asked.verb() == ZnodeRequest.Verb.END));
+        return run.history().operations().stream()
+                .filter(one -> one.ok()
+                        && one.command().equals(release)
+                        && one.returnedNanos() < untilNanos)
+                .findFirst()
+                .<Claim>map(one ->
+                        new CoordinationClaim.NotDeleted(one.returnedNanos(), one, untilNanos))
+                .or(() -> queue.stream()
+                        .skip(1)
+                        .filter(noted -> creation.equals(creation(noted)))
+                        .findFirst()
+                        .map(noted -> new CoordinationClaim.SecondNode(
+                                noted.atNanos(), Znodes.client(creation.session()), lock)))
+                .filter(claim -> stillListed); // only a leader notes that a node is gone
+    }
+
+    /** The owner of the first node, if its session ended in the second half of a wait by a time-out that explains half of it. */
+    private static Optional<CoordinationClaim.SilentOwner> timedOut(
+            String lock, long middleNanos, long toNanos, Trace trace) {
+        Optional<Noted> head =
+                queue(lock, middleNanos, middleNanos, trace).stream().findFirst();
+        for (Noted noted : trace.events().noted(Fact.SessionEnds.class)) {
+            Fact.SessionEnds end = (Fact.SessionEnds) noted.fact();
+            if (head.isPresent()
+                    && creation(head.get()).session().equals(end.session())
+                    && noted.atNanos() >= middleNanos
+                    && noted.atNanos() <= toNanos
+                    && end.timeoutNanos() >= toNanos - middleNanos
+                    && queue(lock, middleNanos, noted.atNanos() - 1, trace).contains(head.get())) {
+                return Optional.of(new CoordinationClaim.SilentOwner(
+                        noted.atNanos(), Znodes.client(end.session()), lock, end.timeoutNanos()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static ZnodeRequest creation(Noted applied) {
+        return (ZnodeRequest) Objects.requireNonNull(((Fact.Apply) applied.fact()).command());
+    }
+}

@@ -1,0 +1,204 @@
+package dev.anachron.explain.coordination;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.Holds;
+import dev.anachron.check.lock.Holds.Hold;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The story of a write by a client that had lost its lock. */
+public final class LockStory {
+    private static final int WRITES_AT_MOST = 2;
+
+    private LockStory() {}
+
+    /** Empty if the writer still had the lock, since then something else was wrong. */
+    public static List<Claim> of(Operation write, StoryBuilder story) {
+        Command.Write command = (Command.Write) write.command();
+        Holds holds = new Holds();
+        List<Noted> taken = new ArrayList<>();
+        Noted late = null;
+        for (Insight event : story.trace().events().insights()) {
+            if (late == null && event instanceof Noted noted) {
+                holds.take(noted);
+                if (FencedWrites.isTaken(noted)) {
+                    taken.add(noted);
+                    late = FencedWrites.command(noted).equals(command) ? noted : null;
+                }
+            }
+        }
+        Hold own = holds.of(command);
+        return own == null || late == null ? List.of() : tell(write, own, taken, holds, story);
+    }
+
+    private static List<Claim> tell(
+            Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+        History history = story.part.history();
+        Noted late = taken.get(taken.size() - 1);
+        Noted newer = taken.stream()
+                .filter(noted -> noted.node().equals(late.node())
+                        && FencedWrites.command(noted).token() > own.token())
+                .max(Comparator.comparingLong(
+                        noted -> FencedWrites.command(noted).token()))
+                .orElse(null);
+        FencedWrites.LostUpdate update = FencedWrites.lost(history).stream()
+                .filter(lost -> lost.by().equals(write) || lost.lost().equals(write))
+                .findFirst()
+                .orElse(null);
+        Noted ended = own.ended();
+        if (ended == null && newer == null && update == null) {
+            return List.of();
+        }
+        Hold next = own.successor();
+        Stream.ofNullable(ended).forEach(end -> tellEnd(end, story));
+        for (Hold hold : next == null ? List.of(own) : List.of(own, next)) {
+            story.state(hold.given());
+            since(hold, history)
+                    .filter(one -> one.ok()
+                            && one.isRead()
+                            && one.command().key().equals(write.command().key()))
+                    .findFirst()
+                    .ifPresent(read ->
+                            story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
+        }
+        tellOtherWrites(write, own, taken, holds, story);
+        tellSending(write, late.node(), ended, story);
+        story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
+        story.goBackFrom(late);
+        boolean both = next != null
+                && since(next, history)
+                        .anyMatch(one -> one.command() instanceof Command.Write other
+                                && other.token() == next.token());
+        return story.end(
+                own.given().atNanos(),
+                late.atNanos(),
+                new Conclusion.SharedLock(
+                        story.latestNanos(late.atNanos()),
+                        write,
+                        next == null ? null : next.client(),
+                        both,
+                        update));
+    }
+
+    /** The operations of a holder since it was given the lock. */
+    private static Stream<Operation> since(Hold hold, History history) {
+        return history.operations().stream()
+                .filter(one -> one.client().equals(hold.client())
+                        && one.invokedNanos() >= hold.given().atNanos());
+    }
+
+    private static void tellOtherWrites(
+            Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+        List<Claim> others = new ArrayList<>();
+        for (Noted noted : taken) {
+            Hold other = holds.of(FencedWrites.command(noted));
+            if (other != null
+                    && !other.client().equals(own.client())
+                    && noted.atNanos() >= own.given().atNanos()
+                    && FencedWrites.command(noted).key().equals(write.command().key())) {
+                others.add(new Step.Taken(noted.atNanos(), noted, other.client()));
+            }
+        }
+        others.stream().limit(WRITES_AT_MOST).forEach(story::add);
+    }
+
+    private static void tellSending(
+            Operation write, NodeId storage, @Nullable Noted ended, StoryBuilder story) {
+        long sentNanos = story.trace()
+                .of(Sent.class)
+                .filter(sent -> sent.atNanos() >= write.invokedNanos()
+                        && sent.from().equals(write.client())
+                        && sent.to().equals(storage))
+                .mapToLong(Sent::atNanos)
+                .findFirst()
+                .orElse(write.invokedNanos());
+        story.add(new Step.SentUnderLock(
+                sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
+    }
+
+    /** A service notes a release as that of the holder, whichever client asked for it. */
+    private static void tellEnd(Noted ended, StoryBuilder story) {
+        Fact.Lease lease = (Fact.Lease) ended.fact();
+        Delivered input = lease.change() != Fact.Lease.Change.RELEASED
+                ? null
+                : story.trace()
+                        .of(Delivered.class)
+                        .filter(one -> one.number() == ended.cause())
+                        .findFirst()
+                        .orElse(null);
+        if (input != null
+                && input.message() instanceof Request request
+                && request.command() instanceof Command.Release release
+                && release.token() != lease.token()) {
+            story.add(new CoordinationClaim.WrongRelease(
+                    ended.atNanos(), ended, request.client(), release.token()));
+            story.goBackFrom(ended);
+        } else {
+            story.state(ended);
+        }
+    }
+
+    /** The story of two holds at once; empty unless their service crashed between them. */
+    public static List<Claim> ofTwoHolds(Noted given, Noted again, StoryBuilder story) {
+        if (!given.node().equals(again.node())
+                || story.timeline()
+                        .crashes(again.node(), given.atNanos())
+                        .noneMatch(crash -> crash.fromNanos() <= again.atNanos())) {
+            return List.of();
+        }
+        story.state(given);
+        story.state(again);
+        story.add(new CoordinationClaim.Forgotten(again.atNanos(), given, again));
+        return story.end(given.atNanos(), again.atNanos(), null);
+    }
+
+    /** The story of a write that failed; empty unless a node said why it refused it. */
+    public static List<Claim> ofRefused(Operation write, StoryBuilder story) {
+        Reason refusal =
+                Reasons.between(story.trace(), write.invokedNanos(), write.returnedNanos()).stream()
+                        .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                                && reason.party().equals(write.client()))
+                        .reduce((one, later) -> later)
+                        .orElse(null);
+        if (refusal == null) {
+            return List.of();
+        }
+        Holds holds = new Holds();
+        story.trace()
+                .of(Noted.class)
+                .takeWhile(noted -> noted.atNanos() <= refusal.atNanos())
+                .forEach(holds::take);
+        Hold own = holds.of((Command.Write) write.command());
+        if (own == null) {
+            return List.of();
+        }
+        story.state(own.given());
+        Stream.ofNullable(own.ended()).forEach(end -> tellEnd(end, story));
+        Stream.ofNullable(own.successor()).map(Hold::given).forEach(story::state);
+        tellSending(write, refusal.node(), own.ended(), story);
+        story.add(new NodeClaim.Refusal(refusal.atNanos(), refusal));
+        return story.end(own.given().atNanos(), refusal.atNanos(), null);
+    }
+}

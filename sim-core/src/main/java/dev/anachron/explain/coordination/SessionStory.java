@@ -1,0 +1,101 @@
+package dev.anachron.explain.coordination;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.check.coordination.SessionLifetime;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.SessionMessage;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The story of a broken promise of a coordination service. */
+public final class SessionStory {
+    private static final int STEPS_AT_MOST = 6;
+
+    private SessionStory() {}
+
+    /** Tells of the facts of the verdict; the last one broke the promise. */
+    public static List<Claim> of(List<Noted> facts, StoryBuilder story) {
+        Noted last = facts.get(facts.size() - 1);
+        if (last.fact() instanceof Fact.SessionEnds) {
+            return ofEarlyEnd(last, story);
+        }
+        List<Claim> all = SessionSteps.of(story.part).stream()
+                .filter(step -> step.atNanos() <= last.atNanos())
+                .toList();
+        List<Claim> recent = StoryBuilder.last(all, STEPS_AT_MOST);
+        for (Claim step : all) {
+            if (step instanceof Step.Holder holder && facts.contains(holder.noted())) {
+                if (holder.noted().equals(last) && followsNews(last, story.trace())) {
+                    story.add(new CoordinationClaim.Unlisted(last.atNanos(), last.node()));
+                }
+                story.add(step);
+            } else if (recent.contains(step)) {
+                story.add(step);
+            }
+        }
+        tellAnswers(facts, story);
+        facts.forEach(story::goBackFrom);
+        return story.end(
+                recent.isEmpty() ? 0 : recent.get(0).atNanos(),
+                last.atNanos(),
+                facts.size() > 1 ? new Conclusion.Broken(last.atNanos(), facts) : null);
+    }
+
+    private static boolean followsNews(Noted taken, Trace trace) {
+        return trace.of(Noted.class)
+                .takeWhile(noted -> !noted.equals(taken))
+                .filter(noted -> noted.node().equals(taken.node()))
+                .reduce((one, later) -> later)
+                .filter(noted ->
+                        noted.fact() instanceof Fact.Informed informed && informed.isNews())
+                .isPresent();
+    }
+
+    private static void tellAnswers(List<Noted> facts, StoryBuilder story) {
+        CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
+            Noted noted = (Noted) event;
+            if (noted.fact() instanceof Fact.Informed
+                    && !links.isEmpty()
+                    && links.get(0).input() instanceof Delivered answer) {
+                story.add(new Step.Informed(noted.atNanos(), noted, answer.from()));
+                story.trace()
+                        .of(Delivered.class)
+                        .takeWhile(one -> one.atNanos() < noted.atNanos())
+                        .filter(one -> one.atNanos() > facts.get(0).atNanos()
+                                && one.from().equals(noted.node())
+                                && one.to().equals(answer.from())
+                                && one.message() instanceof SessionMessage.Connect)
+                        .reduce((one, later) -> later)
+                        .ifPresent(one -> story.add(new CoordinationClaim.Connected(
+                                one.atNanos(),
+                                one.from(),
+                                one.to(),
+                                ((SessionMessage.Connect) one.message()).seen().position())));
+            }
+        });
+    }
+
+    private static List<Claim> ofEarlyEnd(Noted end, StoryBuilder story) {
+        long sinceNanos = SessionLifetime.silentSinceNanos(end, story.trace());
+        Optional<Noted> election = story.timeline().leaderships().stream()
+                .map(Span::began)
+                .filter(noted -> noted.node().equals(end.node()) && noted.atNanos() == sinceNanos)
+                .findFirst();
+        election.ifPresent(story::state);
+        story.state(end);
+        story.add(new CoordinationClaim.EndedEarly(
+                end.atNanos(), end, sinceNanos, election.isPresent()));
+        return story.end(sinceNanos, end.atNanos(), null);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.anachron.explain.coordination;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.ZnodeRequest;
+import dev.anachron.check.coordination.Wakings;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The stories of watches: a client's copy that stayed old, and a change that woke many clients. */
+public final class WatchStory {
+    private static final int STEPS_AT_MOST = 4;
+
+    private WatchStory() {}
+
+    /** Empty unless the read used a copy of a watched value, and missed an acknowledged write. */
+    public static List<Claim> ofCopy(Operation read, StoryBuilder story) {
+        // Every copy is old for a moment, so a mistake that keeps it old says more than the first
+        // such read.
+        return Staleness.of(story.part).stream()
+                .filter(one -> one.stale() && one.read().servedBy() == null)
+                .max(Comparator.comparingLong(ReadStaleness::staleNanos))
+                .map(stalest -> tell(stalest.read(), new StoryBuilder(story.part, story.causes)))
+                .filter(claims -> new Claims(claims)
+                        .all(CoordinationClaim.OldCopy.class)
+                        .anyMatch(old -> old.why() == CoordinationClaim.OldCopy.Why.NO_WATCH
+                                || old.why() == CoordinationClaim.OldCopy.Why.ANSWER_IGNORED))
+                .orElseGet(() -> tell(read, story));
+    }
+
+    private static List<Claim> tell(Operation read, StoryBuilder story) {
+        List<Operation> writes = story.part.history().operations().stream()
+                .filter(one -> one.ok()
+                        && !one.isRead()
+                        && one.precedes(read)
+                        && one.command().key().equals(read.command().key()))
+                .toList();
+        Optional<Operation> missed = writes.stream()
+                .filter(one -> read.version().precedes(one.version()))
+                .findFirst();
+        List<Claim> contacts = missed.isEmpty()
+                ? List.of()
+                : StoryBuilder.last(contacts(read, story.trace()), STEPS_AT_MOST);
+        if (contacts.isEmpty()) {
+            return List.of();
+        }
+        Operation write = missed.orElseThrow();
+        StoryBuilder.last(writes.subList(0, writes.indexOf(write) + 1), 2)
+                .forEach(one -> story.add(new Step.Acknowledged(one.returnedNanos(), one)));
+        contacts.forEach(story::add);
+        story.add(new CoordinationClaim.OldCopy(
+                read.returnedNanos(), read, write, why(read, contacts.get(contacts.size() - 1))));
+        return story.end(write.invokedNanos(), read.returnedNanos(), null);
+    }
+
+    /** The answers and notifications about the value. A client has one request under way at a time. */
+    private static List<Claim> contacts(Operation read, Trace trace) {
+        List<Claim> contacts = new ArrayList<>();
+        boolean watch = false;
+        for (TraceEvent event : trace.events()) {
+            if (event instanceof TraceEvent.Completed end && end.operation() == read.id()) {
+                break;
+            } else if (event instanceof Sent sent
+                    && sent.from().equals(read.client())
+                    && sent.message() instanceof Request request
+                    && request.command() instanceof ZnodeRequest asked) {
+                watch = asked.watch();
+            } else if (event instanceof Noted noted
+                    && noted.node().equals(read.client())
+                    && noted.fact() instanceof Fact.Informed informed
+                    && informed.path().equals(read.command().key())) {
+                contacts.add(
+                        informed.isNews()
+                                ? new Step.Woken(
+                                        noted.atNanos(),
+                                        new Wakings.Waking(
+                                                noted.atNanos(),
+                                                informed.path(),
+                                                informed.children(),
+                                                List.of(noted.node())))
+                                : new CoordinationClaim.Fetched(noted.atNanos(), noted, watch));
+            }
+        }
+        return contacts;
+    }
+
+    private static CoordinationClaim.OldCopy.Why why(Operation read, Claim lastContact) {
+        if (!(lastContact instanceof CoordinationClaim.Fetched fetched)) {
+            return CoordinationClaim.OldCopy.Why.NOT_READ_YET;
+        } else if (!read.value().equals(((Fact.Informed) fetched.answer().fact()).seen())) {
+            return CoordinationClaim.OldCopy.Why.ANSWER_IGNORED;
+        }
+        return fetched.watch()
+                ? CoordinationClaim.OldCopy.Why.NOT_TOLD
+                : CoordinationClaim.OldCopy.Why.NO_WATCH;
+    }
+
+    /** Tells of the change that woke most clients. */
+    public static List<Claim> ofHerd(StoryBuilder story) {
+        List<Wakings.Waking> all = story.part.answer(Wakings.OF);
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        Wakings.Waking most = Collections.max(
+                all, Comparator.comparingInt(one -> one.clients().size()));
+        List<Claim> steps = SessionSteps.of(story.part);
+        StoryBuilder.last(
+                        steps.subList(0, steps.indexOf(new Step.Woken(most.atNanos(), most)) + 1),
+                        STEPS_AT_MOST)
+                .forEach(story::add);
+        story.add(new CoordinationClaim.Herd(
+                most.atNanos(),
+                all.stream().mapToLong(one -> one.clients().size()).sum(),
+                most.clients().size()));
+        return story.end(0, most.atNanos(), null);
+    }
+}

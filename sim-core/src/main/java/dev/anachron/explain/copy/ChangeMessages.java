@@ -1,0 +1,110 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.evidence.VersionPresence;
+
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Follows the messages that carried a change.
+ *
+ * @param decided whether the story already says why nodes preferred another version
+ * @param ignoredToo whether to tell of messages that arrived and changed nothing
+ */
+record ChangeMessages(
+        StoryBuilder story, Change change, Copies copies, boolean decided, boolean ignoredToo) {
+
+    private static final int ENDS_AT_MOST = 2;
+
+    /**
+     * Tells where the messages ended that would have brought it to nodes which lacked it. Those are the messages that name its
+     * version, and those of a handler that got it. Without any, a fault may have hit others, and the nodes never asked.
+     */
+    void tell(List<NodeId> lacking, long sinceNanos, long neededNanos) {
+        MessageEnds carriers = new MessageEnds(story, neededNanos);
+        MessageEnds others = new MessageEnds(story, neededNanos);
+        Reasons refusals = new Reasons();
+        Set<Integer> gaining = copies.gains.values().stream()
+                .filter(gain -> copies.got(gain.node()))
+                .map(Noted::cause)
+                .filter(cause -> cause != TraceEvent.NO_INPUT)
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        Map<Integer, Reason> reasons = new TreeMap<>();
+        Reasons.between(story.trace(), sinceNanos, neededNanos).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && !decided)
+                .forEach(reason -> reasons.put(reason.cause(), reason));
+        for (TraceEvent event : story.trace().events()) {
+            if (carriers.isOver(event) && others.isOver(event)) {
+                break;
+            }
+            others.take(event);
+            Sent handled = carriers.take(event);
+            if (handled != null) {
+                Reason reason = reasons.get(((Delivered) event).number());
+                if (reason != null) {
+                    refusals.add(reason, handled.message().type());
+                } else if (copies.presence() instanceof VersionPresence
+                        && ignoredToo
+                        && !copies.gains.containsKey(handled.to())
+                        && names(handled)) {
+                    carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
+                }
+            } else if (event instanceof Sent sent
+                    && sent.atNanos() >= sinceNanos
+                    && sent.atNanos() <= neededNanos
+                    && isNode(sent.from())
+                    && isNode(sent.to())) {
+                (lacking.contains(sent.to()) && (gaining.contains(sent.cause()) || names(sent))
+                                ? carriers
+                                : others)
+                        .follow(sent);
+            }
+        }
+        List<Path> ends = Stream.<Path>concat(
+                        carriers.ends().stream(), refusals.refusals().stream())
+                .limit(ENDS_AT_MOST)
+                .toList();
+        ends.forEach(story::add);
+        if (!lacking.isEmpty()
+                && ends.stream()
+                        .noneMatch(end ->
+                                end instanceof Path.Messages some && carriers.isNeeded(some))) {
+            others.ends().stream()
+                    .filter(some -> story.causes.known() && others.isNeeded(some))
+                    .min(Comparator.comparing((Path.Messages some) ->
+                            Collections.disjoint(Tally.union(some.by(), some.to()), lacking)))
+                    .ifPresent(story::add);
+        }
+    }
+
+    private boolean isNode(NodeId party) {
+        return story.part.shard().nodes().contains(party);
+    }
+
+    private boolean names(Sent sent) {
+        return DescriptionSearch.saysVersion(sent.message(), change.version());
+    }
+}

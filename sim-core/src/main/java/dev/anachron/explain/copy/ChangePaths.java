@@ -1,0 +1,276 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.EntryPresence;
+import dev.anachron.explain.builder.FactStory;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.evidence.VersionPresence;
+import dev.anachron.explain.consensus.VoteSteps;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Durability;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Follows a change forward: who made it, where its copies ended on their way to other nodes, and how nodes lost it. */
+final class ChangePaths {
+    private static final int LOSSES_AT_MOST = 5;
+
+    private final StoryBuilder story;
+    private final Change change;
+    private final long untilNanos;
+
+    /** Up to the last moment. */
+    final Copies copies;
+
+    /** Whether the story already says how the change was lost. */
+    private boolean explained;
+
+    ChangePaths(StoryBuilder story, Change change, long untilNanos) {
+        this.story = story;
+        this.change = change;
+        this.untilNanos = untilNanos;
+        this.copies = new Copies(change, story.part, untilNanos);
+    }
+
+    /** When the first node had it; this other moment if none did. */
+    long madeNanos(long otherwiseNanos) {
+        return copies.gains.values().stream()
+                .mapToLong(Noted::atNanos)
+                .min()
+                .orElse(otherwiseNanos);
+    }
+
+    /** Tells who led when it was made, who made it, and when its client was told. */
+    void tellMade() {
+        Noted made = copies.presence().made();
+        List<Noted> leaders = story.timeline().leaderships().stream()
+                .filter(led ->
+                        led.epoch() > 0 && led.epoch() == change.version().epoch())
+                .map(Span::began)
+                .filter(noted -> noted.atNanos() <= untilNanos)
+                .toList();
+        if (leaders.stream().map(Noted::node).distinct().count() > 1) {
+            FactStory.tellRivals(leaders, story);
+        } else {
+            leaders.stream()
+                    .filter(noted -> made == null || noted.atNanos() <= made.atNanos())
+                    .reduce((one, later) -> later)
+                    .ifPresent(story::state);
+        }
+        if (made != null) {
+            story.add(new Copy.Made(made.atNanos(), change, made));
+        }
+        Operation told = change.operation();
+        if (told != null && told.returnedNanos() <= untilNanos) {
+            story.add(new Step.Acknowledged(told.returnedNanos(), told));
+        }
+    }
+
+    /** Tells which nodes had it at a moment; returns those that did not. */
+    List<NodeId> tellHolders(long atNanos) {
+        Copies then = new Copies(
+                change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
+        List<NodeId> with = then.holders();
+        List<ReplicaState> others = then.states.values().stream()
+                .filter(state -> !with.contains(state.node()))
+                .toList();
+        if (then.presence() instanceof VersionPresence versions) {
+            tellVersions(then, versions, atNanos);
+            return story.part.shard().nodes().stream()
+                    .filter(node -> !with.contains(node))
+                    .toList();
+        }
+        List<NodeId> without = others.stream()
+                .filter(state -> !state.lastEntry().equals(Version.NONE))
+                .map(ReplicaState::node)
+                .toList();
+        if (!with.isEmpty()) {
+            story.add(new Copy.Holders(atNanos, change, with, without));
+        }
+        // An empty log is that of a watcher, unless this is the first entry.
+        return without.isEmpty()
+                ? story.part.shard().nodes().stream()
+                        .filter(node -> !with.contains(node))
+                        .toList()
+                : without;
+    }
+
+    private void tellVersions(Copies then, VersionPresence versions, long atNanos) {
+        Noted made = versions.made();
+        QuorumSets quorums = new QuorumSets(story, change);
+        if (new VersionConflicts(story, change).tellKept(then, versions, atNanos)) {
+            explained = true;
+        } else if (made != null
+                && !(untilNanos == SimTime.NEVER && tellEarlierWinner(write -> true))) {
+            if (!quorums.tellConfirmed(made, atNanos)
+                    && then.keepers().equals(then.holders())
+                    && !(explained && then.holders().isEmpty())) {
+                story.add(new Copy.Holders(atNanos, change, then.holders(), List.of()));
+            }
+            if (copies.gains.isEmpty()) {
+                quorums.tellDiscardedHints(made, untilNanos);
+            }
+        }
+    }
+
+    /** Tells of an earlier write with a greater number, unless the loss is explained; returns whether it did. */
+    boolean tellEarlierWinner(Predicate<Operation> survived) {
+        boolean told =
+                !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
+        explained |= told;
+        return told;
+    }
+
+    /** Without facts, only a change that its own node or the whole store lacks is known to have been dropped. */
+    private boolean tellUnnoted(Operation told, Predicate<NodeId> concerned) {
+        UnnotedLosses losses = new UnnotedLosses(story);
+        NodeId server = told.servedBy();
+        if (server == null || !losses.applies()) {
+            return false;
+        }
+        boolean dropped = concerned.test(server) || Durability.lost(story.part).contains(told);
+        return (dropped && losses.tellUnsaved(told, untilNanos))
+                || losses.tellMerge(
+                        told.command().key(),
+                        told.invokedNanos(),
+                        untilNanos,
+                        reason -> concerned.test(reason.node()))
+                || (dropped
+                        && (tellEarlierWinner(write -> true) || losses.tellForgottenBefore(told)));
+    }
+
+    /** Tells how some nodes lost it; returns whether any did. */
+    boolean tellLosses(Predicate<NodeId> concerned) {
+        Map<List<Object>, Copy> together = new LinkedHashMap<>();
+        copies.losses.forEach((event, loss) -> {
+            if (concerned.test(new NodeId(event.place()))
+                    && (together.size() < LOSSES_AT_MOST || together.containsKey(kind(loss)))) {
+                together.merge(kind(loss), loss, ChangePaths::together);
+                story.goBackFrom(event);
+            }
+        });
+        together.values().forEach(story::add);
+        together.values().stream()
+                .filter(Copy.Replaced.class::isInstance)
+                .findFirst()
+                .ifPresent(loss ->
+                        new VersionConflicts(story, change).tellStamps((Copy.Replaced) loss));
+        Operation told = change.operation();
+        boolean any = !together.isEmpty()
+                || (told != null && copies.gains.isEmpty() && tellUnnoted(told, concerned));
+        explained |= any;
+        return any;
+    }
+
+    /** Losses of one kind within a millisecond are told together. */
+    private static List<Object> kind(Copy loss) {
+        Object how = loss instanceof Copy.Replaced replaced
+                ? List.of(replaced.held(), replaced.by())
+                : ((Copy.Gone) loss).event() instanceof Noted noted
+                        ? noted.fact()
+                        : ((Copy.Gone) loss).down();
+        return List.of(how, (loss.atNanos() + SimTime.MILLI / 2) / SimTime.MILLI);
+    }
+
+    private static Copy together(Copy one, Copy other) {
+        if (one instanceof Copy.Gone gone) {
+            return new Copy.Gone(
+                    gone.atNanos(),
+                    gone.change(),
+                    Tally.union(gone.nodes(), ((Copy.Gone) other).nodes()),
+                    gone.event(),
+                    gone.down());
+        }
+        Copy.Replaced replaced = (Copy.Replaced) one;
+        return new Copy.Replaced(
+                replaced.atNanos(),
+                replaced.change(),
+                Tally.union(replaced.nodes(), ((Copy.Replaced) other).nodes()),
+                replaced.held(),
+                replaced.by());
+    }
+
+    /** Tells of the first leader without it, and of the nodes that had it and voted for that leader. */
+    void tellUsurper() {
+        Noted election = copies.election;
+        Copy.ElectedWithout without = copies.usurper;
+        if (election == null || without == null) {
+            return;
+        }
+        story.state(election);
+        VoteSteps.votes(election, story.trace())
+                .filter(vote -> copies.gains.containsKey(vote.node()))
+                .forEach(story::state);
+        if (madeNanos(SimTime.NEVER) <= election.atNanos()
+                && !without.last().equals(change.version())) {
+            story.add(without);
+        }
+    }
+
+    /** Tells from where some nodes got an older version after a moment. */
+    void tellOlder(long sinceNanos, Predicate<Version> concerned) {
+        if (!(copies.presence() instanceof VersionPresence versions)
+                || copies.gains.keySet().stream().noneMatch(copies::got)) {
+            return;
+        }
+        List<Noted> facts = versions.older.keySet().stream()
+                .filter(noted -> noted.atNanos() > sinceNanos
+                        && !copies.losses.containsKey(noted)
+                        && concerned.test(((Fact.Stored) noted.fact()).version()))
+                .limit(LOSSES_AT_MOST)
+                .toList();
+        CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
+            Noted noted = (Noted) event;
+            Fact.Written older = versions.write(((Fact.Stored) noted.fact()).version());
+            NodeId from = !links.isEmpty() && links.get(0).input() instanceof Delivered message
+                    ? message.from()
+                    : null;
+            if (older != null
+                    && (from != null || noted.cause() == TraceEvent.NO_INPUT)
+                    && noted.atNanos() <= story.trace().events().endNanos()) {
+                boolean hint = from != null
+                        && versions.older
+                                .getOrDefault(noted, Collections.emptySortedSet())
+                                .contains(from);
+                story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
+            }
+        });
+    }
+
+    /** Tells where the messages ended that would have brought it to nodes which lacked it. */
+    void tellMessages(List<NodeId> lacking, long neededNanos) {
+        tellMessages(lacking, neededNanos, false);
+    }
+
+    /** The same, and if wanted also of messages that arrived and changed nothing. */
+    void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
+        Operation told = change.operation();
+        long sinceNanos = madeNanos(told == null || explained ? neededNanos : told.invokedNanos());
+        new ChangeMessages(
+                        story,
+                        change,
+                        copies,
+                        explained && !(copies.presence() instanceof EntryPresence),
+                        ignoredToo && !explained)
+                .tell(lacking, sinceNanos, neededNanos);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.VersionPresence;
+
+import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/** The story of changes whose answers contradict each other. */
+public final class ChangesStory {
+    private ChangesStory() {}
+
+    /** Tells of the acknowledged changes among the operations of a verdict; there is at least one. */
+    public static List<Claim> of(List<Operation> changes, StoryBuilder story) {
+        Operation last =
+                Collections.max(changes, Comparator.comparingLong(Operation::invokedNanos));
+        Operation first = changes.get(changes.get(0).equals(last) ? changes.size() - 1 : 0);
+        boolean apart = changes.size() == 2
+                && !first.precedes(last)
+                && WriteOrder.of(story.part).leaderless()
+                && !hadWhenMaking(first, last, story.part)
+                && !hadWhenMaking(last, first, story.part);
+        if (!apart) {
+            return ReadStory.of(last, changes, story);
+        }
+        for (Operation own : changes) {
+            Change other = Change.of(own.equals(first) ? last : first);
+            Noted made =
+                    Objects.requireNonNull(new VersionPresence(Change.of(own), story.part).made());
+            new ChangePaths(story, Change.of(own), own.returnedNanos()).tellMade();
+            story.add(new Copy.Lacked(made.atNanos(), other, made.node()));
+            ChangePaths paths = new ChangePaths(story, other, made.atNanos());
+            paths.tellLosses(made.node()::equals);
+            paths.tellMessages(List.of(made.node()), made.atNanos());
+        }
+        long endNanos = story.latestNanos(0);
+        return story.end(
+                first.invokedNanos(), endNanos, new Conclusion.Apart(endNanos, last, first));
+    }
+
+    /** Whether the node that made one change had another one then, or this is not known. */
+    static boolean hadWhenMaking(Operation own, Operation other, Dossier part) {
+        Noted made = new VersionPresence(Change.of(own), part).made();
+        if (made == null) {
+            return true;
+        }
+        Copies before = new Copies(Change.of(other), part, made.atNanos() - 1);
+        List<Version> madeOf = ((Fact.Written) made.fact()).madeOf();
+        return before.presence().made() == null
+                || (madeOf == null
+                        ? before.holders().contains(made.node())
+                        : madeOf.stream().anyMatch(((VersionPresence) before.presence())::covers));
+    }
+}

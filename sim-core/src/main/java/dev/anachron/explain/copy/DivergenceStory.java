@@ -1,0 +1,80 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The story of replicas that still differ long after the last change: two writes crossed, or one never arrived. */
+public final class DivergenceStory {
+
+    private DivergenceStory() {}
+
+    public static List<Claim> of(Operation one, Operation other, StoryBuilder story) {
+        if (one.servedBy() == null || other.servedBy() == null) {
+            return List.of();
+        }
+        long changedNanos = story.part.history().operations().stream()
+                .filter(change -> change.ok()
+                        && !change.isRead()
+                        && change.command().key().equals(one.command().key()))
+                .mapToLong(Operation::returnedNanos)
+                .max()
+                .orElse(0);
+        long endNanos = Math.max(one.returnedNanos(), other.returnedNanos());
+        Conclusion diverged = new Conclusion.Diverged(
+                endNanos, /* operation= */ other, /* other= */ one,
+                Math.min(one.invokedNanos(), other.invokedNanos()) - changedNanos);
+        Optional<Copy.KeptLast> here = keptLast(one, other.version(), story.trace());
+        Optional<Copy.KeptLast> there = keptLast(other, one.version(), story.trace());
+        if (here.isPresent() && there.isPresent()) {
+            VersionConflicts.tell(here.get().first(), here.get().last(), story);
+            Stream.of(here.get(), there.get(), seen(one), seen(other)).forEach(story::add);
+            return story.end(
+                    Math.min(here.get().first().atNanos(), here.get().last().atNanos()),
+                    endNanos,
+                    diverged);
+        }
+        Operation wrong =
+                MissedChange.of(one, List.of(one), story.part).change() != null ? one : other;
+        story.add(seen(wrong.equals(one) ? other : one));
+        return ReadStory.of(wrong, List.of(wrong), diverged, story);
+    }
+
+    private static Claim seen(Operation read) {
+        return new Step.Seen(read.returnedNanos(), read, null, List.of());
+    }
+
+    /** How the node of a read took the version that it returned, if it had held the rival one before. */
+    private static Optional<Copy.KeptLast> keptLast(Operation read, Version rival, Trace trace) {
+        boolean hadRival = false;
+        for (Noted noted : trace.events().noted(Fact.Stored.class)) {
+            Fact.Stored stored = (Fact.Stored) noted.fact();
+            if (noted.node().equals(read.servedBy())
+                    && stored.holding() == Fact.Stored.Holding.TAKEN) {
+                if (hadRival
+                        && stored.version().equals(read.version())
+                        && noted.cause() != TraceEvent.NO_INPUT) {
+                    return Stamps.of(rival, noted.atNanos(), trace)
+                            .flatMap(first -> Stamps.of(read.version(), noted.atNanos(), trace)
+                                    .map(last -> new Copy.KeptLast(
+                                            noted.atNanos(), noted.node(), first, last)));
+                }
+                hadRival |= stored.version().equals(rival) && !rival.equals(read.version());
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.Command;
+import dev.anachron.history.Operation;
+
+import java.util.Comparator;
+import java.util.List;
+
+/** The story of a read that found nothing where a value had been: who deleted it, and whether an older write had come late. */
+public final class EmptyReadStory {
+    private EmptyReadStory() {}
+
+    /** Tells of the first of these reads. */
+    public static List<Claim> of(List<Operation> empty, StoryBuilder story) {
+        Operation read = empty.get(0);
+        List<Operation> changes = story.part.history().operations().stream()
+                .filter(one -> one.ok()
+                        && !one.isRead()
+                        && one.command().key().equals(read.command().key())
+                        && one.invokedNanos() < read.returnedNanos())
+                .sorted(Comparator.comparing(Operation::version))
+                .toList();
+        Operation deletion = changes.get(changes.size() - 1);
+        if (!(deletion.command() instanceof Command.Delete)) {
+            return ReadStory.of(read, List.of(read), story);
+        }
+        List<Operation> writes = StoryBuilder.last(
+                changes.stream()
+                        .filter(one -> one.command() instanceof Command.Write)
+                        .toList(),
+                2);
+        Operation last = writes.get(writes.size() - 1);
+        story.add(
+                last.invokedNanos() < writes.get(0).invokedNanos()
+                        ? new Step.Belated(last.returnedNanos(), last, writes.get(0))
+                        : new Step.Acknowledged(last.returnedNanos(), last));
+        story.add(new Step.Acknowledged(deletion.returnedNanos(), deletion));
+        long untilNanos =
+                empty.stream().mapToLong(Operation::returnedNanos).max().orElseThrow();
+        return story.end(
+                last.invokedNanos(),
+                read.returnedNanos(),
+                new Conclusion.Empty(
+                        read.returnedNanos(), read, empty.size(), untilNanos, deletion));
+    }
+}

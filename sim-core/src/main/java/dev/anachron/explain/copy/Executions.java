@@ -1,0 +1,154 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Invoked;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the requests for one object that got several versions, by the facts of nodes or else by their answers. */
+final class Executions {
+
+    /** A node gave a request a version. */
+    record Execution(TraceEvent event, NodeId node, Version version) {}
+
+    /** One operation, with all that its client sent for it. */
+    static final class Attempts {
+        final int operation;
+        final List<Sent> requests = new ArrayList<>();
+        final List<Sent> answers = new ArrayList<>();
+        final List<Delivered> arrivals = new ArrayList<>();
+        final List<Execution> executions = new ArrayList<>();
+
+        Attempts(int operation) {
+            this.operation = operation;
+        }
+    }
+
+    private final String key;
+    private final NodeId server;
+    private final boolean byAnswers;
+    private final Map<NodeId, Integer> current = new TreeMap<>();
+    private final Map<List<Object>, Attempts> bySerial = CausalGraph.recent();
+
+    /** By node, client and command, the request that arrived last. */
+    private final Map<List<Object>, Attempts> arrived = CausalGraph.recent();
+
+    /** By version, the request that a node answered with it. */
+    private final Map<Version, Attempts> answered = CausalGraph.recent();
+
+    /** By content, the entries with which the server's log has it. */
+    private final Map<Described, SortedMap<Version, Noted>> applied = CausalGraph.recent();
+
+    Executions(String key, NodeId server, long untilNanos, Trace trace) {
+        this.key = key;
+        this.server = server;
+        this.byAnswers = !trace.events().hasNoted(Fact.Apply.class)
+                && !trace.events().hasNoted(Fact.Written.class);
+        trace.events().stream()
+                .takeWhile(event -> event.atNanos() <= untilNanos)
+                .forEach(this::take);
+        applied.values().stream().filter(entries -> entries.size() > 1).forEach(this::assign);
+    }
+
+    /** In the order in which they began. */
+    List<Attempts> repeated() {
+        return bySerial.values().stream()
+                .filter(one -> one.executions.size() > 1)
+                .toList();
+    }
+
+    private void take(TraceEvent event) {
+        if (event instanceof Invoked invoked) {
+            current.put(invoked.client(), invoked.operation());
+        } else if (event instanceof Sent sent) {
+            takeSent(sent);
+        } else if (event instanceof Delivered got && got.message() instanceof Request request) {
+            Attempts its = bySerial.get(List.<Object>of(request.client(), request.serial()));
+            if (its != null) {
+                its.arrivals.add(got);
+                arrived.put(List.of(got.to(), request.client(), request.command()), its);
+            }
+        } else if (event instanceof Noted noted
+                && noted.fact() instanceof Fact.Written written
+                && !written.command().conditional()) {
+            // A conditional command may get a version in each ballot, and still takes effect only
+            // once.
+            add(
+                    arrived.get(List.of(noted.node(), written.client(), written.command())),
+                    new Execution(noted, noted.node(), written.version()));
+        } else if (event instanceof Noted noted
+                && noted.fact() instanceof Fact.Apply apply
+                && noted.node().equals(server)
+                && apply.effective()
+                && changes(apply.command())) {
+            applied.computeIfAbsent(apply.content(), unused -> new TreeMap<>())
+                    .putIfAbsent(apply.entry(), noted);
+        }
+    }
+
+    private void takeSent(Sent sent) {
+        Integer operation = current.get(sent.from());
+        NodeId client = sent.message() instanceof Routed routed ? routed.beyond() : sent.to();
+        Message message =
+                sent.message() instanceof Routed routed ? routed.response() : sent.message();
+        if (message instanceof Request request && operation != null && changes(request.command())) {
+            bySerial.computeIfAbsent(
+                            List.of(request.client(), request.serial()),
+                            unused -> new Attempts(operation))
+                    .requests
+                    .add(sent);
+        } else if (message instanceof Response.Done done) {
+            Attempts its = bySerial.get(List.<Object>of(client, done.serial()));
+            if (its != null) {
+                its.answers.add(sent);
+                answered.put(done.version(), its);
+                add(byAnswers ? its : null, new Execution(sent, sent.from(), done.version()));
+            }
+        }
+    }
+
+    private boolean changes(@Nullable Command command) {
+        return command != null && !command.readsOnly() && command.key().equals(key);
+    }
+
+    /** Entries with equal content are one request only if no two requests were answered with them. */
+    private void assign(SortedMap<Version, Noted> entries) {
+        List<Attempts> requests = entries.keySet().stream()
+                .flatMap(entry -> Stream.ofNullable(answered.get(entry)))
+                .distinct()
+                .toList();
+        if (requests.size() == 1) {
+            long beganNanos = requests.get(0).requests.get(0).atNanos();
+            entries.forEach((entry, noted) -> add(
+                    noted.atNanos() >= beganNanos ? requests.get(0) : null,
+                    new Execution(noted, server, entry)));
+        }
+    }
+
+    private static void add(@Nullable Attempts request, Execution execution) {
+        if (request != null
+                && request.executions.stream()
+                        .noneMatch(one -> one.version().equals(execution.version()))) {
+            request.executions.add(execution);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Step;
+
+import dev.anachron.base.Shards;
+import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Finds reads that demanded a place in the wrong log. */
+public final class ForeignMarkers {
+    private ForeignMarkers() {}
+
+    /** A client that keeps one marker for all shards demands a place in the log of another shard. */
+    public static Optional<Claim> of(Operation read, Dossier run) {
+        Shards shards = run.trace().shards();
+        Version demanded = !shards.divided()
+                ? Version.NONE
+                : run.trace()
+                        .of(Sent.class)
+                        .filter(sent -> sent.atNanos() >= read.invokedNanos()
+                                && sent.from().equals(read.client()))
+                        .findFirst()
+                        .map(sent -> sent.message() instanceof Request request
+                                ? request.atLeast()
+                                : Version.NONE)
+                        .orElse(Version.NONE);
+        List<Operation> sources = run.history().operations().stream()
+                .filter(one -> one.ok() && one.client().equals(read.client()) && one.precedes(read))
+                .filter(one -> !demanded.equals(Version.NONE)
+                        && demanded.equals(one.isRead() ? one.position() : one.version()))
+                .toList();
+        return sources.stream()
+                        .anyMatch(one -> shards.of(one.command().key())
+                                .equals(shards.of(read.command().key())))
+                ? Optional.empty()
+                : sources.stream()
+                        .reduce((one, later) -> later)
+                        .map(source -> new Step.ForeignMarker(
+                                read.invokedNanos(), read, demanded, source, shards));
+    }
+}

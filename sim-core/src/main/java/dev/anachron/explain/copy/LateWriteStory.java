@@ -1,0 +1,60 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.Stamp;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The story of a write that appeared after its client had given up: where it was in the meantime. */
+public final class LateWriteStory {
+
+    private LateWriteStory() {}
+
+    public static List<Claim> of(Operation write, Operation missed, Operation found, StoryBuilder story) {
+        story.add(new Step.Asked(write.invokedNanos(), write, null));
+        story.add(new Copy.GaveUp(write.returnedNanos(), write));
+        Change change = new Change(found.version(), write.command(), null);
+        ChangePaths paths = new ChangePaths(story, change, found.returnedNanos());
+        Noted made = paths.copies.presence().made();
+        if (made != null
+                && made.fact() instanceof Fact.Written
+                && made.atNanos() > missed.invokedNanos()) {
+            Stamp late = Stamps.of(made, story.trace());
+            VersionConflicts.tell(
+                    late,
+                    Stamps.of(missed.version(), made.atNanos(), story.trace()).orElse(late),
+                    story);
+        } else if (made != null) {
+            paths.tellMade();
+            if (paths.madeNanos(SimTime.NEVER) <= missed.invokedNanos()) {
+                paths.tellMessages(paths.tellHolders(missed.invokedNanos()), missed.invokedNanos());
+                Stream.of(missed, found)
+                        .forEach(read -> new QuorumSets(story, change)
+                                .tellHeard(read, Exchange.of(read, story.trace())));
+            }
+        }
+        paths.copies.gains.values().stream()
+                .min(Comparator.comparingLong(Noted::atNanos))
+                .ifPresent(story::goBackFrom);
+        Stream.of(missed, found)
+                .forEach(read ->
+                        story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
+        return story.end(
+                write.invokedNanos(),
+                found.returnedNanos(),
+                new Conclusion.TookEffectLate(found.returnedNanos(), write, missed, found));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.EntryPresence;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.FinalState;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+
+/** The story of a change that was acknowledged or committed, and then lost. */
+public final class LossStory {
+    private LossStory() {}
+
+    public static List<Claim> of(Change change, StoryBuilder story) {
+        ChangePaths paths = new ChangePaths(story, change, SimTime.NEVER);
+        Copies copies = paths.copies;
+        Operation told = change.operation();
+        Noted made = copies.presence().made();
+        Noted election = copies.election;
+        paths.tellMade();
+        boolean lost = paths.tellLosses(node -> true);
+        paths.tellUsurper();
+        if (told != null) {
+            List<NodeId> lacking = paths.tellHolders(told.returnedNanos());
+            paths.tellOlder(told.returnedNanos(), version -> true);
+            long lostNanos =
+                    election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
+            paths.tellMessages(
+                    lacking.stream().filter(node -> !copies.got(node)).toList(),
+                    Math.max(lostNanos, told.returnedNanos()));
+            ReadStory.tellLoweredGuarantee(told, story);
+        }
+        if (!lost && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
+            story.add(new Copy.InPlace(entry.inPlace.atNanos(), change, entry.inPlace));
+        }
+        if (made != null && election != null && election.atNanos() <= made.atNanos()) {
+            FormerLeader.tell(made.node(), made.atNanos(), story);
+        }
+        FinalState state = story.trace().aftermath().finalState();
+        Value remaining = state == null || told == null
+                ? null
+                : state.values(told.command().key()).get(0);
+        long atNanos = story.latestNanos(0);
+        return story.end(
+                paths.madeNanos(0),
+                Math.max(atNanos, story.enoughNanos()),
+                new Conclusion.Lost(
+                        atNanos,
+                        change,
+                        remaining == null ? copies.keepers() : List.of(),
+                        remaining));
+    }
+}

@@ -1,0 +1,193 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.HeldVersion;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.evidence.VersionPresence;
+
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which replicas counted for a write and for a read, and what each had. */
+record QuorumSets(StoryBuilder story, Change change) {
+
+    /** The versions of more nodes would not fit into a picture. */
+    private static final int NODES_AT_MOST = 9;
+
+    /** Tells who had confirmed the change when its coordinator acknowledged it; returns whether the trace shows that. */
+    boolean tellConfirmed(Noted made, long untilNanos) {
+        Fact.Written write = (Fact.Written) made.fact();
+        Noted acknowledged = acknowledgement(made);
+        if (acknowledged == null
+                || acknowledged.atNanos() > untilNanos
+                || write.command().conditional()) {
+            return false;
+        }
+        Copies then = new Copies(change, story.part, acknowledged.atNanos());
+        List<NodeId> holders = then.holders();
+        List<NodeId> hinted = then.states.values().stream()
+                .filter(state ->
+                        state.keepsHint(write.version()) && !holders.contains(state.node()))
+                .map(ReplicaState::node)
+                .toList();
+        List<NodeId> having = Tally.union(holders, hinted);
+        Set<NodeId> replicas = acknowledged.cause() == made.cause()
+                ? new TreeSet<>()
+                : replied(made, acknowledged);
+        boolean traced = acknowledged.cause() == made.cause()
+                || !replicas.isEmpty()
+                || hinted.contains(made.node());
+        if (having.contains(made.node())) {
+            replicas.add(made.node());
+        }
+        // A coordinator with a rival version may have counted itself, so the quorum is not known.
+        ReplicaState own = then.states.get(made.node());
+        boolean unsure = !having.contains(made.node())
+                && own != null
+                && own.versions(write.command().key()).stream()
+                        .anyMatch(held -> held.position() >= write.version().position());
+        if (unsure
+                || (then.gains.containsKey(made.node()) && !having.contains(made.node()))
+                || !traced
+                || replicas.isEmpty()
+                || !having.containsAll(replicas)) {
+            return false;
+        }
+        story.add(new Copy.Confirmed(
+                acknowledged.atNanos(),
+                write,
+                made.node(),
+                List.copyOf(replicas),
+                hinted.stream().filter(replicas::contains).toList(),
+                others(then, acknowledged.atNanos(), replicas)));
+        return true;
+    }
+
+    private @Nullable Noted acknowledgement(Noted made) {
+        for (Noted noted : story.trace().events().noted(Fact.Acknowledged.class)) {
+            if (noted.atNanos() >= made.atNanos()
+                    && noted.node().equals(made.node())
+                    && ((Fact.Acknowledged) noted.fact()).version().equals(change.version())) {
+                return noted;
+            }
+        }
+        return null;
+    }
+
+    /** The nodes whose reply to the coordinator's copy it had handled. Copies in replies to other readers do not count. */
+    private Set<NodeId> replied(Noted made, Noted acknowledged) {
+        NodeId coordinator = made.node();
+        Set<Integer> timers = new TreeSet<>();
+        Set<Integer> receipts = new TreeSet<>();
+        Set<Long> followed = new TreeSet<>();
+        Set<NodeId> replied = new TreeSet<>();
+        story.trace().events().stream()
+                .dropWhile(event -> event.atNanos() < made.atNanos())
+                .takeWhile(event -> !event.equals(acknowledged))
+                .forEach(event -> {
+                    if (event instanceof TimerFired timer && timer.node().equals(coordinator)) {
+                        timers.add(timer.number());
+                    } else if (event instanceof Sent sent
+                            && (sent.cause() == made.cause()
+                                    || (timers.contains(sent.cause())
+                                            && DescriptionSearch.saysVersion(
+                                                    sent.message(), change.version()))
+                                    || (receipts.contains(sent.cause())
+                                            && sent.to().equals(coordinator)))) {
+                        followed.add(sent.id());
+                    } else if (event instanceof Delivered got && followed.contains(got.id())) {
+                        if (got.to().equals(coordinator)) {
+                            replied.add(got.from());
+                        } else {
+                            receipts.add(got.number());
+                        }
+                    }
+                });
+        return replied;
+    }
+
+    /** Tells of the hints that were discarded, for a change that no replica ever stored. */
+    void tellDiscardedHints(Noted made, long untilNanos) {
+        Set<NodeId> told = new TreeSet<>();
+        for (Noted noted : story.trace().events().noted(Fact.Stored.class)) {
+            Fact.Stored stored = (Fact.Stored) noted.fact();
+            if (noted.atNanos() <= untilNanos
+                    && stored.holding() == Fact.Stored.Holding.DISCARDED
+                    && stored.version().equals(change.version())
+                    && told.add(noted.node())) {
+                story.add(new Copy.HintDiscarded(
+                        noted.atNanos(), (Fact.Written) made.fact(), noted.node()));
+            }
+        }
+    }
+
+    /** Tells the answers from which a node answered a read, if it asked replicas. */
+    void tellHeard(Operation read, Exchange exchange) {
+        Noted served = exchange.served();
+        if (served == null || exchange.heard().isEmpty()) {
+            return;
+        }
+        Copies then = new Copies(change, story.part, served.atNanos());
+        if (then.presence() instanceof VersionPresence versions
+                && versions.key().equals(read.command().key())) {
+            List<HeldVersion> replicas = exchange.heard().stream()
+                    .map(heard -> held(heard.replica(), heard.version(), versions))
+                    .toList();
+            story.add(new Copy.Heard(
+                    served.atNanos(),
+                    read,
+                    change,
+                    served.node(),
+                    replicas,
+                    others(then, served.atNanos(), HeldVersion.nodes(replicas))));
+        }
+    }
+
+    /** A node that has crashed is left out, since it notes nothing if its disk is empty. */
+    private List<HeldVersion> others(Copies then, long atNanos, Collection<NodeId> counted) {
+        VersionPresence versions = (VersionPresence) then.presence();
+        List<NodeId> nodes = story.part.shard().nodes();
+        List<HeldVersion> others = new ArrayList<>();
+        for (NodeId node :
+                nodes.size() > NODES_AT_MOST || versions.merges() ? List.<NodeId>of() : nodes) {
+            ReplicaState state = then.states.get(node);
+            List<Version> own =
+                    state == null ? List.of() : List.copyOf(state.versions(versions.key()));
+            if (!counted.contains(node)
+                    && story.timeline()
+                            .crashes(node, 0)
+                            .noneMatch(crash -> crash.fromNanos() <= atNanos)
+                    && (state == null || !state.keepsHint(change.version()))) {
+                others.add(held(
+                        node, own.isEmpty() ? Version.NONE : own.get(own.size() - 1), versions));
+            }
+        }
+        return List.copyOf(others);
+    }
+
+    private static HeldVersion held(NodeId node, Version version, VersionPresence versions) {
+        Fact.Written write = versions.write(version);
+        return new HeldVersion(
+                node, version, write == null ? Value.NIL : write.value(), versions.covers(version));
+    }
+}

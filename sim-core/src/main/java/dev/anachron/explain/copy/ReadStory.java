@@ -1,0 +1,313 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.EntryPresence;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.VersionPresence;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Durability;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The story of a wrong answer: which change it missed, and why its node did not have that change. */
+public final class ReadStory {
+    private static final int OTHER_READS_AT_MOST = 2;
+
+    private final StoryBuilder story;
+    private final Operation answer;
+    private final NodeId server;
+    private final Exchange exchange;
+
+    private ReadStory(StoryBuilder story, Operation answer) {
+        this.story = story;
+        this.answer = answer;
+        this.server = Objects.requireNonNull(answer.servedBy());
+        this.exchange = Exchange.of(answer, story.trace());
+    }
+
+    /**
+     * Tells of a read, or of a change whose answer shows the object.
+     *
+     * @param blamed all operations of the verdict
+     */
+    public static List<Claim> of(Operation answer, List<Operation> blamed, StoryBuilder story) {
+        return new ReadStory(story, answer).tell(blamed, UnaryOperator.identity());
+    }
+
+    /** The same steps with another conclusion. */
+    static List<Claim> of(
+            Operation answer, List<Operation> blamed, Conclusion conclusion, StoryBuilder story) {
+        return new ReadStory(story, answer).tell(blamed, usual -> conclusion);
+    }
+
+    private List<Claim> tell(List<Operation> blamed, UnaryOperator<Conclusion> ending) {
+        long answeredNanos = exchange.answeredNanos();
+        if (exchange.wasAltered(story.trace())) {
+            story.add(new Step.Asked(answer.invokedNanos(), answer, null));
+            Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
+            return story.end(
+                    answer.invokedNanos(),
+                    answer.returnedNanos(),
+                    new Conclusion.Altered(answer.returnedNanos(), answer));
+        }
+        MissedChange missed = MissedChange.of(answer, blamed, story.part);
+        Conclusion conclusion = missed.conclusion();
+        long sinceNanos = blamed.stream()
+                .mapToLong(Operation::invokedNanos)
+                .reduce(answer.invokedNanos(), Math::min);
+        Change change = missed.change();
+        if (BelievedAnswers.tell(answer, story)) {
+            story.add(new Step.Asked(answer.invokedNanos(), answer, null));
+            return story.end(
+                    sinceNanos,
+                    answer.returnedNanos(),
+                    conclusion instanceof Conclusion.Unwritten
+                            ? new Conclusion.Unwritten(story.latestNanos(0), answer)
+                            : new Conclusion.Unexplained(story.latestNanos(0), answer));
+        }
+        Optional<Conclusion> repeated = RetryStory.tell(answer, blamed, missed, story);
+        if (repeated.isPresent()) {
+            return story.end(sinceNanos, repeated.get().atNanos(), repeated.get());
+        } else if (change != null) {
+            sinceNanos = follow(change);
+        } else {
+            tellWithoutChange(blamed);
+        }
+        List<Operation> reads = blamed.stream()
+                .filter(one -> one.ok()
+                        && one.isRead()
+                        && one.id() != answer.id()
+                        && one.invokedNanos() < answeredNanos)
+                .toList();
+        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOther(read, missed));
+        tellExchange(missed.item());
+        if (conclusion instanceof Conclusion.Unexplained odd) {
+            conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer);
+        }
+        return story.end(sinceNanos, answeredNanos, ending.apply(conclusion));
+    }
+
+    private void tellExchange(@Nullable Value item) {
+        Sent asked = exchange.asked();
+        if (!server.equals(answer.client())) {
+            story.add(
+                    asked == null
+                            ? new Step.Asked(answer.invokedNanos(), answer, null)
+                            : new Step.Asked(asked.atNanos(), answer, server));
+        }
+        boolean logged = answer.isRead()
+                && !story.part.history().circumstances().leaderless()
+                && story.trace()
+                        .of(Noted.class)
+                        .takeWhile(noted -> noted.atNanos() <= exchange.answeredNanos())
+                        .anyMatch(noted -> answer.version()
+                                .equals(
+                                        noted.fact() instanceof Fact.Append append
+                                                ? append.entry()
+                                                : noted.fact() instanceof Fact.Apply apply
+                                                        ? apply.entry()
+                                                        : null));
+        story.add(new Step.Answered(
+                exchange.answeredNanos(),
+                answer,
+                server,
+                exchange.account(),
+                logged ? answer.version() : Version.NONE,
+                item));
+        Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
+    }
+
+    /** Tells of another read of the verdict, and from which replicas it had its answer. */
+    private void tellOther(Operation read, MissedChange missed) {
+        Exchange its = Exchange.of(read, story.trace());
+        List<NodeId> sources = its.heard().stream()
+                .filter(heard -> heard.version().equals(read.version()))
+                .map(Fact.Served.Heard::replica)
+                .toList();
+        Change change = missed.change();
+        if (change != null && change.version().equals(read.version())) {
+            new QuorumSets(story, change).tellHeard(read, its);
+        }
+        story.add(new Step.Seen(read.returnedNanos(), read, missed.item(), sources));
+    }
+
+    /** Follows the change up to the answer; returns when it was made. */
+    private long follow(Change change) {
+        long answeredNanos = exchange.answeredNanos();
+        ChangePaths paths = new ChangePaths(story, change, answeredNanos);
+        Copies copies = paths.copies;
+        paths.tellMade();
+        List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
+                ? ofVersions(change, paths, versions)
+                : ofLog(change, paths);
+        // A node that had it and lost it could have got it back from the others.
+        List<NodeId> concerned = lacking.stream().allMatch(copies::got) && !copies.losses.isEmpty()
+                ? story.part.shard().nodes()
+                : lacking;
+        paths.tellMessages(
+                concerned.stream()
+                        .filter(node -> !copies.gains.containsKey(node))
+                        .toList(),
+                answeredNanos,
+                exchange.heard().isEmpty());
+        return paths.madeNanos(answer.invokedNanos());
+    }
+
+    /** Tells why a node with a log answered without an entry; returns it if its log lacked the entry. */
+    private List<NodeId> ofLog(Change change, ChangePaths paths) {
+        long answeredNanos = exchange.answeredNanos();
+        ReplicaState state = paths.copies.states.get(server);
+        tellClock();
+        if (FormerLeader.tell(server, answeredNanos, story)) {
+            return List.of(server);
+        } else if (state == null) {
+            paths.tellLosses(server::equals);
+            return List.of(server);
+        }
+        Copy.ElectedWithout usurper = paths.copies.usurper;
+        if (usurper != null
+                && state.applied().epoch() > change.version().epoch()
+                && !paths.copies.holders().contains(server)) {
+            paths.tellUsurper();
+            paths.tellLosses(node -> true);
+            Stream.ofNullable(change.operation()).forEach(told -> {
+                paths.tellHolders(told.returnedNanos());
+                tellLoweredGuarantee(told, story);
+            });
+        } else if (!paths.tellLosses(server::equals)
+                && state.applied().position() < change.version().position()
+                && story.trace().events().hasNoted(Fact.Apply.class)) {
+            RoleSpan role = story.timeline().role(server, answeredNanos);
+            if (role != null && role.leads()) {
+                story.state(role.began());
+            }
+            story.add(new Copy.Behind(
+                    answeredNanos,
+                    change,
+                    server,
+                    state.applied(),
+                    ((EntryPresence) paths.copies.presence()).isLogged(state)));
+        }
+        return List.of(server);
+    }
+
+    /** Tells which replicas lacked a version when they were asked, and returns them. */
+    private List<NodeId> ofVersions(Change change, ChangePaths paths, VersionPresence versions) {
+        long answeredNanos = exchange.answeredNanos();
+        Operation told = change.operation();
+        long knownNanos = Math.min(
+                told == null ? SimTime.NEVER : told.returnedNanos(), answer.invokedNanos());
+        List<NodeId> asked =
+                exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
+        List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
+
+        paths.tellLosses(
+                node -> lacking.contains(node) || paths.copies.holders().isEmpty());
+        paths.tellHolders(knownNanos);
+        boolean hadIt = asked.isEmpty()
+                ? paths.copies.holders().contains(server)
+                : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
+        if (hadIt || (told != null && Durability.lost(story.part).contains(told))) {
+            paths.tellEarlierWinner(write -> write.version().equals(answer.version()));
+        }
+        paths.tellOlder(knownNanos, answer.version()::equals);
+        tellLoweredGuarantee(answer, story);
+        if (asked.isEmpty()
+                && !paths.copies.holders().contains(server)
+                && story.part.shard().nodes().contains(server)) {
+            story.add(new Copy.Lacked(answeredNanos, change, server));
+        }
+        new QuorumSets(story, change).tellHeard(answer, exchange);
+        Noted made = versions.made();
+        Noted writing = made == null ? null : ringStep(made.node(), made.atNanos());
+        Noted reading = ringStep(server, answeredNanos);
+        if (writing == null || reading == null || !writing.fact().equals(reading.fact())) {
+            Stream.of(writing, reading).filter(Objects::nonNull).forEach(story::state);
+        }
+        return lacking;
+    }
+
+    private @Nullable Noted ringStep(NodeId node, long untilNanos) {
+        Noted last = null;
+        for (Noted noted : story.trace().events().noted(Fact.Ring.class)) {
+            last = noted.node().equals(node) && noted.atNanos() <= untilNanos ? noted : last;
+        }
+        return last;
+    }
+
+    /** A lease or a bound on staleness is only as good as the clock that measures it. */
+    private void tellClock() {
+        long atNanos = exchange.answeredNanos();
+        long errorNanos = Stamps.clock(server, atNanos, story.trace()).wall().errorAt(atNanos);
+        boolean needed = story.causes.ways().stream()
+                        .anyMatch(way -> way.clocks().contains(server))
+                || (story.causes.known()
+                        && story.strikes(0, atNanos).stream()
+                                .anyMatch(strike ->
+                                        strike.began().description().type() == FaultType.CLOCK));
+        if (needed && errorNanos != 0 && story.trace().events().hasNoted(Fact.Role.class)) {
+            story.add(new Copy.ClockError(atNanos, server, errorNanos));
+        }
+    }
+
+    /** A node that stops waiting for others says so. */
+    static void tellLoweredGuarantee(Operation operation, StoryBuilder story) {
+        Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                        && reason.node().equals(operation.servedBy())
+                        && reason.party().equals(reason.node()))
+                .findFirst()
+                .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
+    }
+
+    /** An answer that missed nothing may show siblings, or the result of a wrong merge. */
+    private void tellWithoutChange(List<Operation> blamed) {
+        String key = answer.command().key();
+        UnnotedLosses unnoted = new UnnotedLosses(story);
+        if (unnoted.applies()) {
+            unnoted.tellMerge(key, 0, exchange.answeredNanos(), reason -> true);
+            blamed.stream()
+                    .filter(one -> one.ok()
+                            && !one.isRead()
+                            && !one.equals(answer)
+                            && !one.precedes(answer))
+                    .limit(1)
+                    .forEach(one -> story.add(RetryStory.result(one)));
+        }
+        List<Value> siblings =
+                answer.value() instanceof Value.Siblings all ? all.values() : List.of();
+        Stream<Operation> writers = story.part.history().operations().stream()
+                .filter(one -> one.command() instanceof Command.Write write
+                        && write.key().equals(key)
+                        && siblings.contains(write.value()));
+        for (Operation change : Stream.concat(blamed.stream(), writers)
+                .filter(one -> one.ok() && !one.isRead() && one.precedes(answer))
+                .toList()) {
+            new ChangePaths(story, Change.of(change), exchange.answeredNanos()).tellMade();
+        }
+    }
+}

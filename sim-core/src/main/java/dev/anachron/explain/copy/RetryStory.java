@@ -1,0 +1,149 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.copy.Executions.Attempts;
+import dev.anachron.explain.copy.Executions.Execution;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The steps by which one request took effect twice: the answer that did not arrive, and the retry or the network's copy. */
+final class RetryStory {
+
+    private RetryStory() {}
+
+    /** Tells them if they explain a wrong answer, and then returns the conclusion. */
+    static Optional<Conclusion> tell(
+            Operation answer, List<Operation> blamed, MissedChange missed, StoryBuilder story) {
+        boolean surplus = missed.conclusion() instanceof Conclusion.Unexplained;
+        Change change = missed.change();
+        if (!surplus && (change == null || answer.version().compareTo(change.version()) <= 0)) {
+            return Optional.empty();
+        }
+        History history = story.part.history();
+        long untilNanos = blamed.stream()
+                .mapToLong(Operation::latestEffectNanos)
+                .reduce(answer.returnedNanos(), Math::max);
+        return new Executions(
+                        answer.command().key(),
+                        Objects.requireNonNull(answer.servedBy()),
+                        untilNanos,
+                        story.trace())
+                .repeated().stream()
+                        .filter(one -> history.find(one.operation)
+                                .filter(request -> VersionConflicts.overwrites(request.command())
+                                        ? isShownAgain(one, answer, blamed, surplus)
+                                        : surplus)
+                                .isPresent())
+                        .min(Comparator.comparing(one ->
+                                blamed.stream().noneMatch(other -> other.id() == one.operation)))
+                        .map(one -> tell(
+                                one,
+                                history.find(one.operation).orElseThrow(),
+                                answer,
+                                blamed,
+                                story));
+    }
+
+    /** A second write of the same value only matters if a read returned that second version. */
+    private static boolean isShownAgain(
+            Attempts request, Operation answer, List<Operation> blamed, boolean anyRead) {
+        return (anyRead ? blamed.stream() : Stream.of(answer))
+                .anyMatch(read -> read.isRead()
+                        && request.executions.stream()
+                                .skip(1)
+                                .anyMatch(again -> again.version().equals(read.version())));
+    }
+
+    private static Conclusion tell(
+            Attempts attempts,
+            Operation operation,
+            Operation answer,
+            List<Operation> blamed,
+            StoryBuilder story) {
+        Execution first = attempts.executions.get(0);
+        Execution second = attempts.executions.get(1);
+        story.add(new Copy.Executed(
+                first.event().atNanos(), operation, first.node(), first.version(), false));
+        tellRepetition(attempts, operation, second.event().atNanos(), story);
+        story.add(new Copy.Executed(
+                second.event().atNanos(), operation, second.node(), second.version(), true));
+        story.goBackFrom(second.event());
+        List<Operation> others = blamed.stream()
+                .filter(one -> one.ok() && !one.equals(operation) && !one.equals(answer))
+                .toList();
+        StoryBuilder.last(others, 2).forEach(one -> story.add(result(one)));
+        story.add(result(answer));
+        long lastNanos =
+                attempts.executions.get(attempts.executions.size() - 1).event().atNanos();
+        return new Conclusion.DoneAgain(
+                story.latestNanos(lastNanos), operation, attempts.executions.size());
+    }
+
+    /** The step with which a client got its result. */
+    static Claim result(Operation operation) {
+        NodeId server = operation.servedBy();
+        if (operation.isRead()) {
+            return new Step.Seen(operation.returnedNanos(), operation, null, List.of());
+        }
+        return operation.command().answers() && server != null
+                ? new Step.Completed(operation.returnedNanos(), operation, server, 0)
+                : new Step.Acknowledged(operation.returnedNanos(), operation);
+    }
+
+    private static void tellRepetition(
+            Attempts attempts, Operation operation, long againNanos, StoryBuilder story) {
+        List<Delivered> arrivals = attempts.arrivals.stream()
+                .filter(got -> got.atNanos() <= againNanos)
+                .toList();
+        Delivered last = arrivals.isEmpty() ? null : arrivals.get(arrivals.size() - 1);
+        if (last != null
+                && last.disturbance() != null
+                && last.disturbance().effect() == Disturbance.Effect.DUPLICATED) {
+            attempts.requests.stream()
+                    .filter(sent -> sent.id() == last.id())
+                    .forEach(sent ->
+                            story.add(new Step.Disturbed(last.atNanos(), last, sent.atNanos())));
+            return;
+        }
+        attempts.requests.stream()
+                .filter(sent -> sent.atNanos() > attempts.requests.get(0).atNanos()
+                        && arrivals.stream().anyMatch(got -> got.id() == sent.id()))
+                .reduce((one, later) -> later)
+                .ifPresent(retry -> {
+                    tellMissingAnswer(attempts, retry.atNanos(), story);
+                    story.add(new Copy.Retried(retry.atNanos(), operation, retry.to()));
+                });
+    }
+
+    /** Without an answer so far, the request itself may have been late. */
+    private static void tellMissingAnswer(Attempts attempts, long retryNanos, StoryBuilder story) {
+        MessageEnds ends = new MessageEnds(story, retryNanos);
+        boolean answered = attempts.answers.stream().anyMatch(sent -> sent.atNanos() < retryNanos);
+        (answered ? attempts.answers : attempts.requests)
+                .stream().filter(sent -> sent.atNanos() < retryNanos).forEach(ends::follow);
+        for (TraceEvent event : story.trace().events()) {
+            if (ends.isOver(event)) {
+                break;
+            }
+            ends.take(event);
+        }
+        ends.ends().stream().limit(1).forEach(story::add);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.Stamp;
+
+import dev.anachron.base.ClockLine;
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds out whether the numbers of versions are readings of clocks. */
+final class Stamps {
+
+    private static final List<Long> UNITS = List.of(1L, SimTime.MICRO, SimTime.MILLI);
+
+    /** A smaller number may agree with a clock by chance. */
+    private static final long LEAST_READING = 50;
+
+    private Stamps() {}
+
+    /** The last write with this version up to a moment. */
+    static Optional<Stamp> of(Version version, long untilNanos, Trace trace) {
+        Noted last = null;
+        for (Noted noted : trace.events().noted(Fact.Written.class)) {
+            if (noted.atNanos() <= untilNanos
+                    && ((Fact.Written) noted.fact()).version().equals(version)) {
+                last = noted;
+            }
+        }
+        return Optional.ofNullable(last).map(noted -> of(noted, trace));
+    }
+
+    static Stamp of(Noted noted, Trace trace) {
+        // A fact has the time at which its handler ended, which may have waited for a disk.
+        long beganNanos = CausalGraph.causes(trace.events(), List.of(noted)).values().stream()
+                .flatMap(List::stream)
+                .mapToLong(link -> link.input().atNanos())
+                .findFirst()
+                .orElse(noted.atNanos());
+        return of((Fact.Written) noted.fact(), noted.node(), beganNanos, noted.atNanos(), trace);
+    }
+
+    /** Of an acknowledged write or deletion; from its answer if no node noted it. */
+    static Stamp of(Operation write, Trace trace) {
+        Command command = write.command();
+        return of(write.version(), write.returnedNanos(), trace)
+                .orElseGet(() -> of(
+                        new Fact.Written(
+                                write.version(),
+                                write.client(),
+                                command,
+                                command.appliedTo(Value.NIL)),
+                        Objects.requireNonNull(write.servedBy()),
+                        write.invokedNanos(),
+                        Exchange.of(write, trace).answeredNanos(),
+                        trace));
+    }
+
+    private static Stamp of(
+            Fact.Written write, NodeId node, long beganNanos, long atNanos, Trace trace) {
+        ClockChanged clock = clock(node, atNanos, trace);
+        long latestNanos = clock.wall().at(atNanos) + clock.uncertaintyNanos();
+        long earliestNanos = clock.wall().at(Math.max(beganNanos, clock.atNanos()));
+        long number = write.version().position();
+        long unitNanos = UNITS.stream()
+                .filter(unit -> number >= Math.max(LEAST_READING, earliestNanos / unit)
+                        && number <= latestNanos / unit + 1)
+                .findFirst()
+                .orElse(0L);
+        return new Stamp(
+                atNanos,
+                node,
+                write.client(),
+                write.command(),
+                write.value(),
+                write.version(),
+                unitNanos,
+                unitNanos > 0,
+                clock.wall().errorAt(atNanos));
+    }
+
+    /** The clocks of a node at a moment. */
+    static ClockChanged clock(NodeId node, long atNanos, Trace trace) {
+        return trace.of(ClockChanged.class)
+                .filter(clock -> clock.node().equals(node) && clock.atNanos() <= atNanos)
+                .reduce((one, later) -> later)
+                .orElse(new ClockChanged(0, node, ClockLine.TRUE, ClockLine.TRUE, 0));
+    }
+}

@@ -1,0 +1,111 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Events;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Saved;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Tells how a store lost a change although its nodes note no versions: from their disks, messages and reasons. */
+record UnnotedLosses(StoryBuilder story) {
+
+    /** Whether the nodes note neither versions nor a log. */
+    boolean applies() {
+        Events events = story.trace().events();
+        return !events.hasNoted(Fact.Written.class)
+                && !events.hasNoted(Fact.Apply.class)
+                && !events.hasNoted(Fact.Append.class)
+                && !events.hasNoted(Fact.Role.class);
+    }
+
+    /** Tells of a crash of the change's node before it had saved anything; returns whether there was one. */
+    boolean tellUnsaved(Operation change, long untilNanos) {
+        NodeId node = change.servedBy();
+        boolean silent = true;
+        boolean answered = false;
+        for (TraceEvent event : story.trace().events()) {
+            if (event.atNanos() < change.invokedNanos()) {
+                continue;
+            }
+            if (event.atNanos() > untilNanos
+                    || (event instanceof Saved saved && saved.node().equals(node))) {
+                break;
+            } else if (event instanceof Sent sent && sent.from().equals(node)) {
+                boolean toNode = story.part.shard().nodes().contains(sent.to());
+                silent &= !toNode;
+                answered |= !toNode;
+            } else if (event instanceof ProcessChanged crash
+                    && crash.node().equals(node)
+                    && crash.change() == ProcessChanged.Change.CRASHED
+                    && answered
+                    && isNeeded(crash)) {
+                story.add(new Copy.Unsaved(crash.atNanos(), change, crash.node(), silent));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A node that forgot an earlier change may give its number to this one. */
+    boolean tellForgottenBefore(Operation change) {
+        Optional<Operation> earlier = story.timeline().stops().stream()
+                .map(Span::began)
+                .filter(stop -> stop.node().equals(change.servedBy())
+                        && stop.atNanos() < change.invokedNanos())
+                .reduce((one, later) -> later)
+                .flatMap(stop -> lastChange(change.command().key(), stop.node(), stop.atNanos()));
+        return earlier.isPresent() && tellUnsaved(earlier.get(), change.invokedNanos());
+    }
+
+    private boolean isNeeded(ProcessChanged crash) {
+        FaultChanged strike = story.strike(crash.fault());
+        return strike == null || story.causes.needs(strike);
+    }
+
+    /** Tells the first objection of a node to another one's message, and the changes of an object that met there. */
+    boolean tellMerge(String key, long sinceNanos, long untilNanos, Predicate<Reason> concerned) {
+        List<NodeId> nodes = story.part.shard().nodes();
+        Optional<Reason> first = Reasons.between(story.trace(), sinceNanos, untilNanos).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                        && nodes.contains(reason.party())
+                        && !reason.party().equals(reason.node())
+                        && concerned.test(reason))
+                .findFirst();
+        first.ifPresent(reason -> {
+            story.add(new Copy.Decided(reason.atNanos(), reason));
+            StoryBuilder.last(changes(key, reason.atNanos()).toList(), 2)
+                    .forEach(one -> story.add(new Step.Acknowledged(one.returnedNanos(), one)));
+        });
+        return first.isPresent();
+    }
+
+    private Optional<Operation> lastChange(String key, NodeId node, long untilNanos) {
+        return changes(key, untilNanos)
+                .filter(one -> node.equals(one.servedBy()))
+                .reduce((one, later) -> later);
+    }
+
+    private Stream<Operation> changes(String key, long untilNanos) {
+        return story.part.history().operations().stream()
+                .filter(one -> one.ok()
+                        && !one.isRead()
+                        && one.command().key().equals(key)
+                        && one.returnedNanos() <= untilNanos);
+    }
+}

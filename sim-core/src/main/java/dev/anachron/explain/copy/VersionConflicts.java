@@ -1,0 +1,105 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Stamp;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.VersionPresence;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Tells which write won against a change, and how both got their numbers. */
+public record VersionConflicts(StoryBuilder story, Change change) {
+
+    /** Tells the numbers of a version and of the one that replaced it. */
+    void tellStamps(Copy.Replaced replaced) {
+        Optional<Stamp> held =
+                Stamps.of(replaced.held().version(), replaced.atNanos(), story.trace());
+        Optional<Stamp> by = Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
+        if (held.isPresent()
+                && by.isPresent()
+                && (by.get().isTime()
+                        || by.get().version().compareTo(held.get().version()) > 0
+                        || !by.get().node().equals(held.get().node()))) {
+            tell(held.get(), by.get(), story);
+        }
+    }
+
+    static void tell(Stamp one, Stamp other, StoryBuilder story) {
+        story.add(new Copy.Stamped(one.atNanos(), one.comparedWith(other)));
+        story.add(new Copy.Stamped(other.atNanos(), other.comparedWith(one)));
+    }
+
+    /** If no node has taken the change, tells the version that they kept instead; returns whether it did. */
+    boolean tellKept(Copies then, VersionPresence versions, long atNanos) {
+        Noted made = versions.made();
+        if (made == null || made.atNanos() > atNanos || !then.gains.isEmpty()) {
+            return false;
+        }
+        Optional<Stamp> winner = then.states.values().stream()
+                .flatMap(state -> state.versions(versions.key()).stream())
+                .filter(version -> version.position() >= change.version().position())
+                .max(Comparator.naturalOrder())
+                .flatMap(version -> Stamps.of(version, atNanos, story.trace()));
+        winner.ifPresent(won -> tellWinner(
+                atNanos,
+                Stamps.of(made, story.trace()),
+                won,
+                then.states.values().stream()
+                        .filter(state -> state.versions(versions.key()).contains(won.version()))
+                        .map(ReplicaState::node)
+                        .toList()));
+        return winner.isPresent();
+    }
+
+    /**
+     * Tells of a write that had ended before the change began, and has a greater number; returns whether there is one.
+     *
+     * @param survived whether a write is known to have outlasted the change
+     */
+    boolean tellEarlierWinner(Predicate<Operation> survived) {
+        Operation own = change.operation();
+        if (own == null || !overwrites(own)) {
+            return false;
+        }
+        Optional<Stamp> winner = story.part.history().operations().stream()
+                .filter(one -> one.ok()
+                        && overwrites(one)
+                        && one.precedes(own)
+                        && one.command().key().equals(own.command().key())
+                        && one.version().compareTo(own.version()) > 0
+                        && survived.test(one))
+                .max(Comparator.comparing(Operation::version))
+                .map(one -> Stamps.of(one, story.trace()))
+                .filter(stamp -> stamp.isTime() || WriteOrder.of(story.part).leaderless());
+        winner.ifPresent(won ->
+                tellWinner(own.returnedNanos(), Stamps.of(own, story.trace()), won, List.of()));
+        return winner.isPresent();
+    }
+
+    private static boolean overwrites(Operation operation) {
+        return operation.servedBy() != null && overwrites(operation.command());
+    }
+
+    /** Whether its effect does not depend on the value before. */
+    public static boolean overwrites(Command command) {
+        return command instanceof Command.Write || command instanceof Command.Delete;
+    }
+
+    private void tellWinner(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes) {
+        tell(loser, winner, story);
+        story.add(new Copy.Outnumbered(
+                atNanos, loser.comparedWith(winner), winner.comparedWith(loser), nodes));
+    }
+}

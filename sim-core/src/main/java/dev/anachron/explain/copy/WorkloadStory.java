@@ -1,0 +1,143 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The story of a broken promise of a workload, or of transactions whose nodes note no steps. It needs no facts: it tells the operations of the verdict, and what became of the
+ * messages that the first one led to.
+ */
+public final class WorkloadStory {
+    private static final int PATHS_AT_MOST = 3;
+
+    private WorkloadStory() {}
+
+    public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
+        List<Operation> told = blamed.stream()
+                .filter(one -> one.ok() && one.servedBy() != null)
+                .sorted(Comparator.comparingInt(Operation::id))
+                .toList();
+        if (told.isEmpty()) {
+            return List.of();
+        }
+        Operation first = told.get(0);
+        Operation last = told.get(told.size() - 1);
+        Value item = first.command() instanceof Command.Insert insert ? insert.item() : null;
+        told.forEach(operation -> tell(operation, item, story));
+        followMessages(first, last, story);
+        boolean missed = last.command() instanceof Command.Read && !first.isRead();
+        boolean sameId = told.size() == 2 && last.command() instanceof Command.Generate;
+        if ((missed || sameId) && isUnreached(first, last, story)) {
+            story.add(new NodeClaim.Unreached(last.returnedNanos(), last, first));
+        }
+        if (sameId) {
+            story.add(new NodeClaim.SameId(
+                    Math.max(first.returnedNanos(), last.returnedNanos()), last, first));
+        }
+        return story.end(
+                last.invokedNanos(), // earlier faults are told if they ended one of the messages
+                last.returnedNanos(),
+                missed
+                        ? new Conclusion.Stale(
+                                last.returnedNanos(),
+                                last,
+                                Change.of(first),
+                                first.returnedNanos(),
+                                true)
+                        : null);
+    }
+
+    private static void tell(Operation operation, @Nullable Value item, StoryBuilder story) {
+        NodeId server = Objects.requireNonNull(operation.servedBy());
+        long endNanos = operation.returnedNanos();
+        if (operation.command() instanceof Command.Read) {
+            Exchange exchange = Exchange.of(operation, story.trace());
+            story.add(new Step.Asked(operation.invokedNanos(), operation, server));
+            story.add(new Step.Answered(
+                    exchange.answeredNanos(),
+                    operation,
+                    server,
+                    exchange.account(),
+                    Version.NONE,
+                    item));
+        } else if (operation.command() instanceof Command.Transaction) {
+            int number = TransactionNumbers.of(story.part).of(operation.id());
+            story.add(new Step.Completed(endNanos, operation, server, number));
+        } else if (operation.value().equals(Value.NIL)) {
+            story.add(new Step.Acknowledged(endNanos, operation));
+        } else {
+            story.add(new Step.Completed(endNanos, operation, server, 0));
+        }
+    }
+
+    /** If the request led to no message that was disturbed, as with gossip on a timer, all messages to the last node count. */
+    private static void followMessages(Operation first, Operation last, StoryBuilder story) {
+        MessageEnds ofRequest = new MessageEnds(story, last.returnedNanos());
+        MessageEnds toReader = new MessageEnds(story, last.returnedNanos());
+        BitSet consequences = new BitSet();
+        long sinceNanos = first.equals(last) ? 0 : first.invokedNanos();
+        for (TraceEvent event : story.trace().events()) {
+            toReader.take(event);
+            boolean follows = ofRequest.take(event) != null;
+            if (event instanceof Delivered delivered && follows) {
+                consequences.set(delivered.number());
+            } else if (event instanceof Sent sent
+                    && sent.atNanos() >= sinceNanos
+                    && sent.atNanos() <= last.returnedNanos()) {
+                boolean asks = sent.message() instanceof Request request
+                        && sent.from().equals(first.client())
+                        && request.command().equals(first.command())
+                        && sent.atNanos() == first.invokedNanos();
+                if (asks || (sent.cause() >= 0 && consequences.get(sent.cause()))) {
+                    ofRequest.follow(sent);
+                }
+                if (sent.to().equals(last.servedBy())) {
+                    toReader.follow(sent);
+                }
+            }
+        }
+        List<Path.Messages> paths = disturbed(ofRequest);
+        (paths.isEmpty() ? disturbed(toReader) : paths).forEach(story::add);
+    }
+
+    private static List<Path.Messages> disturbed(MessageEnds messages) {
+        return messages.ends().stream()
+                .filter(messages::isNeeded)
+                .limit(PATHS_AT_MOST)
+                .toList();
+    }
+
+    private static boolean isUnreached(Operation first, Operation last, StoryBuilder story) {
+        return !Objects.equals(first.servedBy(), last.servedBy())
+                && story.trace()
+                        .of(Delivered.class)
+                        .takeWhile(one -> one.atNanos() <= last.returnedNanos())
+                        .filter(one -> one.atNanos() >= first.invokedNanos()
+                                && one.to().equals(last.servedBy()))
+                        .allMatch(one -> one.message() instanceof Request request
+                                && request.client().equals(one.from()));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The entries and commands inside a message, a saved record or an entry of any protocol. */
+public final class Contents implements Description {
+    /** Each part with the version before it. */
+    private final List<Fact.Append> parts = new ArrayList<>();
+
+    private Version version = Version.NONE;
+    private @Nullable NodeId client;
+
+    public Contents(Described whole) {
+        value(whole);
+    }
+
+    /** The entry that a fact stores, decides or executes; null for other facts. */
+    public static Fact.@Nullable Append entry(Fact fact) {
+        if (fact instanceof Fact.Accepted accepted) {
+            return new Fact.Append(accepted.proposal(), accepted.value());
+        } else if (fact instanceof Fact.Chosen chosen) {
+            return new Fact.Append(chosen.proposal(), chosen.value());
+        } else if (fact instanceof Fact.Apply apply) {
+            return new Fact.Append(apply.entry(), apply.content());
+        }
+        return fact instanceof Fact.Append append ? append : null;
+    }
+
+    /** For a fact that has an entry. */
+    public static Fact.Append entry(Noted noted) {
+        return Objects.requireNonNull(entry(noted.fact()));
+    }
+
+    /** Whether it has the content of an entry, and not for another position. */
+    public boolean has(Fact.Append entry) {
+        return parts.stream()
+                .anyMatch(part -> part.content().equals(entry.content())
+                        && (part.entry().equals(Version.NONE)
+                                || part.entry().position() == entry.entry().position()));
+    }
+
+    /** The version under which it has this content. */
+    public Optional<Version> version(Described content) {
+        return parts.stream()
+                .filter(part -> part.content().equals(content))
+                .map(Fact.Append::entry)
+                .findFirst();
+    }
+
+    /** Its command, if it has exactly one. */
+    public Optional<Described> command() {
+        List<Described> all = parts.stream()
+                .map(Fact.Append::content)
+                .filter(Command.class::isInstance)
+                .toList();
+        return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+    }
+
+    public Optional<NodeId> client() {
+        return Optional.ofNullable(client);
+    }
+
+    @Override
+    public Description value(Described part) {
+        parts.add(new Fact.Append(version, part));
+        version = Version.NONE;
+        if (!(part instanceof Command)) {
+            part.describe(this);
+        }
+        return this;
+    }
+
+    @Override
+    public Description value(Version next) {
+        version = next;
+        return this;
+    }
+
+    @Override
+    public Description list(List<? extends Described> items) {
+        items.forEach(this::value);
+        return this;
+    }
+
+    @Override
+    public Description operation(NodeId asking, long serial) {
+        client = asking;
+        return this;
+    }
+
+    @Override
+    public Description put(String name, Version other) {
+        return this;
+    }
+
+    @Override
+    public Description word(String word) {
+        return this;
+    }
+
+    @Override
+    public Description value(long number) {
+        return this;
+    }
+
+    @Override
+    public Description value(String text) {
+        return this;
+    }
+
+    @Override
+    public Description put(String name, long number) {
+        return this;
+    }
+
+    @Override
+    public Description put(String name, String text) {
+        return this;
+    }
+
+    @Override
+    public Description serial(long number) {
+        return this;
+    }
+
+    @Override
+    public Description assign(String key, long number) {
+        return this;
+    }
+
+    @Override
+    public Description assign(String key, long number, long other) {
+        return this;
+    }
+
+    @Override
+    public Description instant(long atNanos) {
+        return this;
+    }
+
+    @Override
+    public Description span(long nanos) {
+        return this;
+    }
+}

@@ -1,0 +1,152 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one change through the {@link ClusterTimeline}: which nodes got it, and how each of them lost it. */
+public final class Copies implements ClusterTimeline.Observer {
+    private final Change change;
+    private final Presence presence;
+    private final long endNanos;
+    private final SortedSet<NodeId> holders = new TreeSet<>();
+    private final Set<NodeId> gotten = new TreeSet<>();
+
+    /** By node, the fact with which it first had the change. */
+    public final SortedMap<NodeId, Noted> gains = new TreeMap<>();
+
+    /** How nodes lost it, with the event of each loss. */
+    public final Map<Insight, Copy> losses = new LinkedHashMap<>();
+
+    /** The first leader of a later epoch that did not have it. */
+    public Copy.@Nullable ElectedWithout usurper;
+
+    public @Nullable Noted election;
+
+    /** The nodes' states at the last moment. */
+    public final SortedMap<NodeId, ReplicaState> states;
+
+    /** Whether a node has a change. That depends on whether the store has a log or versions. */
+    public interface Presence {
+        /** Sees a fact, before {@link #has} is asked about its node. */
+        void take(Noted noted, ReplicaState state, boolean had);
+
+        /** Whether it has the change, or a write that overwrote it. */
+        boolean has(ReplicaState state);
+
+        /** A node that was down starts again. */
+        void restart(NodeId node);
+
+        /** The claim that a node lost the change with this fact. */
+        default Copy loss(Change change, Noted noted) {
+            return new Copy.Gone(noted.atNanos(), change, List.of(noted.node()), noted, false);
+        }
+
+        /** The fact with which the change came into the store; null if no node noted one. */
+        @Nullable
+        Noted made();
+    }
+
+    private final Set<NodeId> starting = new TreeSet<>();
+
+    /** Reads the trace up to a moment. */
+    public Copies(Change change, Dossier part, long untilNanos) {
+        this.change = change;
+        this.endNanos = part.trace().events().endNanos();
+        WriteOrder order = WriteOrder.of(part);
+        this.presence = order.leaderless()
+                ? new VersionPresence(change, part)
+                : new EntryPresence(change, part.trace());
+        this.onDisks = part.trace().aftermath().onDisks();
+        this.states = part.timeline().replay(untilNanos, this);
+    }
+
+    private final List<Insight> onDisks;
+
+    @Override
+    public void noted(Noted noted, ReplicaState state, boolean starts) {
+        NodeId node = noted.node();
+        if (starts && starting.add(node)) {
+            presence.restart(node);
+        }
+        presence.take(noted, state, holders.contains(node));
+        if (presence.has(state)) {
+            holders.add(node);
+            gains.putIfAbsent(node, noted);
+            if (isKeeper(state)) {
+                gotten.add(node);
+            }
+        } else if (!starts && holders.remove(node)) {
+            losses.put(noted, presence.loss(change, noted));
+        }
+        if (usurper == null
+                && !presence.has(state)
+                && change.version().epoch() > 0
+                && noted.fact() instanceof Fact.Role role
+                && role.leads()
+                && role.epoch() > change.version().epoch()) {
+            usurper = new Copy.ElectedWithout(noted.atNanos(), change, node, state.lastEntry());
+            election = noted;
+        }
+    }
+
+    @Override
+    public void recovered(ProcessChanged restart, ReplicaState state) {
+        if (!starting.remove(restart.node())) {
+            presence.restart(restart.node());
+        }
+        if (!presence.has(state) && holders.remove(restart.node())) {
+            losses.put(
+                    restart,
+                    new Copy.Gone(
+                            Math.min(restart.atNanos(), endNanos),
+                            change,
+                            List.of(restart.node()),
+                            restart,
+                            onDisks.contains(restart)));
+        }
+    }
+
+    public List<NodeId> holders() {
+        return List.copyOf(holders);
+    }
+
+    /** The holders that have the change itself, not only a write that overwrote it. */
+    public List<NodeId> keepers() {
+        return holders.stream()
+                .filter(node -> isKeeper(Objects.requireNonNull(states.get(node))))
+                .toList();
+    }
+
+    private boolean isKeeper(ReplicaState holder) {
+        return !(presence instanceof VersionPresence versions) || versions.includes(holder);
+    }
+
+    /** Whether a node ever had the change itself. */
+    public boolean got(NodeId node) {
+        return gotten.contains(node);
+    }
+
+    public Presence presence() {
+        return presence;
+    }
+}

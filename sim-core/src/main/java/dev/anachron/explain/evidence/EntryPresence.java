@@ -1,0 +1,147 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.explain.Change;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** A node has an entry if its log has it, or if its state has executed it, also through a snapshot. */
+public final class EntryPresence implements Copies.Presence {
+    private final Change change;
+    private final Version entry;
+
+    /** Tells the entry from another one that got its number after a disk had lost it; null if no node noted it. */
+    private final @Nullable Described content;
+
+    private final Set<NodeId> executed = new TreeSet<>();
+    private final Set<NodeId> executedBeforeRestart = new TreeSet<>();
+
+    /** The last entries of the snapshots that include it. */
+    private final Set<Version> snapshots = new TreeSet<>();
+
+    private @Nullable Noted appended;
+    private @Nullable Noted applied;
+
+    /** The first execution of another entry in its place. */
+    public @Nullable Noted inPlace;
+
+    EntryPresence(Change change, Trace trace) {
+        this.change = change;
+        this.entry = change.version();
+        Operation told = change.operation();
+        List<Noted> before = trace.of(Noted.class)
+                .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
+                .filter(noted -> content(noted.fact()) != null)
+                .toList();
+        // An execution names its command, but a copy in another log may have been altered on its
+        // way.
+        List<Noted> executions = before.stream()
+                .filter(noted -> noted.fact() instanceof Fact.Apply)
+                .toList();
+        List<Noted> sure = told == null || executions.isEmpty() ? before : executions;
+        this.content = sure.isEmpty()
+                ? null
+                : content(sure.get(told == null ? 0 : sure.size() - 1).fact());
+    }
+
+    /** For an entry whose content is known. */
+    public EntryPresence(Fact.Append known) {
+        this.change = new Change(known.entry(), null, null);
+        this.entry = known.entry();
+        this.content = known.content();
+    }
+
+    private @Nullable Described content(Fact fact) {
+        if (fact instanceof Fact.Apply apply && apply.entry().equals(entry)) {
+            return change.command() == null || change.command().equals(apply.command())
+                    ? apply.content()
+                    : null;
+        }
+        return fact instanceof Fact.Append append && append.entry().equals(entry)
+                ? append.content()
+                : null;
+    }
+
+    private boolean is(Version version, Described other) {
+        // An entry without an epoch was accepted in some ballot.
+        return (version.equals(entry)
+                        || (entry.epoch() == 0
+                                && content != null
+                                && version.position() == entry.position()))
+                && (content == null || content.equals(other));
+    }
+
+    @Override
+    public void take(Noted noted, ReplicaState state, boolean had) {
+        NodeId node = noted.node();
+        if (noted.fact() instanceof Fact.Append append
+                && appended == null
+                && is(append.entry(), append.content())) {
+            appended = noted;
+        } else if (noted.fact() instanceof Fact.Apply apply
+                && apply.entry().position() == entry.position()) {
+            if (is(apply.entry(), apply.content())
+                    || (apply.command() != null && apply.command().equals(change.command()))) {
+                executed.add(node);
+                applied = applied == null ? noted : applied;
+            } else if (inPlace == null && made() != null) {
+                inPlace = noted;
+            }
+        } else if (noted.fact() instanceof Fact.Truncate truncate
+                && truncate.fromIndex() <= entry.position()) {
+            executed.remove(node);
+        } else if (noted.fact() instanceof Fact.Snapshot snapshot) {
+            take(snapshot, node, had);
+        } else if (noted.fact() instanceof Fact.Recover recover
+                && state.lastEntry().equals(Version.NONE)
+                && recover.lastIndex() >= entry.position()
+                && executedBeforeRestart.contains(node)) {
+            executed.add(node); // a node without a log has saved its state
+        }
+    }
+
+    private void take(Fact.Snapshot snapshot, NodeId node, boolean had) {
+        if (!snapshot.installed() && had && snapshot.last().position() >= entry.position()) {
+            snapshots.add(snapshot.last());
+        } else if (snapshot.installed()
+                && (snapshots.contains(snapshot.last()) || snapshot.last().equals(entry))) {
+            executed.add(node);
+        } else if (snapshot.installed()) {
+            executed.remove(node);
+        }
+    }
+
+    public boolean isLogged(ReplicaState state) {
+        Fact.Append there = state.entry(entry.position());
+        return there != null && is(there.entry(), there.content());
+    }
+
+    @Override
+    public boolean has(ReplicaState state) {
+        return state.entry(entry.position()) == null
+                ? executed.contains(state.node())
+                : isLogged(state) || (appended == null && executed.contains(state.node()));
+    }
+
+    @Override
+    public void restart(NodeId node) {
+        if (executed.remove(node)) {
+            executedBeforeRestart.add(node);
+        }
+    }
+
+    @Override
+    public @Nullable Noted made() {
+        return applied == null ? appended : applied;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Completed;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How an operation that succeeded went to its node and back.
+ *
+ * @param asked the client's last message to that node before the answer
+ * @param served the node's own account of a read
+ * @param completed the event with which the client had its answer
+ */
+public record Exchange(
+        @Nullable Sent asked,
+        @Nullable Noted served,
+        long answeredNanos,
+        @Nullable Completed completed) {
+    /** Looks the operation up in the trace. */
+    public static Exchange of(Operation operation, Trace trace) {
+        NodeId client = operation.client();
+        NodeId server = operation.servedBy();
+        List<Sent> requests = new ArrayList<>();
+        Noted served = null;
+        Completed completed = null;
+        for (TraceEvent event : trace.events()) {
+            if (event.atNanos() > operation.returnedNanos()
+                    || (completed != null && served != null)) {
+                break;
+            } else if (event.atNanos() < operation.invokedNanos()) {
+                continue;
+            }
+            if (event instanceof Sent sent
+                    && sent.from().equals(client)
+                    && sent.to().equals(server)
+                    && completed == null) {
+                requests.add(sent);
+            } else if (event instanceof Noted noted
+                    && noted.node().equals(server)
+                    && noted.fact() instanceof Fact.Served answer
+                    && answer.client().equals(client)) {
+                served = noted;
+            } else if (event instanceof Completed end && end.operation() == operation.id()) {
+                completed = end;
+            }
+        }
+        long answeredNanos =
+                served != null ? served.atNanos() : answeredNanos(operation, completed, trace);
+        Sent asked = requests.stream()
+                .filter(sent -> sent.atNanos() <= answeredNanos)
+                .reduce((one, later) -> later)
+                .orElse(null);
+        return new Exchange(asked, served, answeredNanos, completed);
+    }
+
+    /** When the node sent the message with which the operation ended. */
+    private static long answeredNanos(
+            Operation operation, @Nullable Completed completed, Trace trace) {
+        return CausalGraph.causes(trace.events(), Stream.ofNullable(completed).toList())
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .flatMap(link -> Stream.ofNullable(link.sent()))
+                .filter(sent -> sent.from().equals(operation.servedBy())
+                        && sent.atNanos() >= operation.invokedNanos())
+                .mapToLong(Sent::atNanos)
+                .findFirst()
+                .orElse(operation.returnedNanos());
+    }
+
+    /** How the node says that it answered a read; null if it does not. */
+    public Fact.@Nullable Served account() {
+        return served == null ? null : (Fact.Served) served.fact();
+    }
+
+    /** Whether a fault altered the message with which the operation ended. */
+    public boolean wasAltered(Trace trace) {
+        return completed != null
+                && trace.of(Delivered.class)
+                        .takeWhile(message -> message.atNanos() <= completed.atNanos())
+                        .anyMatch(message -> message.number() == completed.cause()
+                                && message.disturbance() != null
+                                && message.disturbance().effect() == Disturbance.Effect.ALTERED);
+    }
+
+    /** What the replicas answered that the node had asked. */
+    public List<Fact.Served.Heard> heard() {
+        Fact.Served account = account();
+        return account == null ? List.of() : account.heard();
+    }
+}

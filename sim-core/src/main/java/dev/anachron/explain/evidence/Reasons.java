@@ -1,0 +1,60 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Tally;
+
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.Trace;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Sums up the reasons that nodes gave for refusing or waiting. */
+public final class Reasons {
+    private final List<Path.Refused> refusals = new ArrayList<>();
+    private final List<Path.Waited> waits = new ArrayList<>();
+
+    /** The reasons that were given from one moment to another. */
+    public static List<Reason> between(Trace trace, long fromNanos, long toNanos) {
+        return trace.reasons().stream()
+                .dropWhile(reason -> reason.atNanos() < fromNanos)
+                .takeWhile(reason -> reason.atNanos() <= toNanos)
+                .toList();
+    }
+
+    /** The claim that a reason was given for a message of this type; empty for none. */
+    public static Path.Repeated claim(Reason reason, String type) {
+        Tally once = Tally.once(reason.atNanos(), reason.node(), reason.party());
+        return reason.kind() == Reason.Kind.REFUSES
+                ? new Path.Refused(once, type, reason.why(), true)
+                : new Path.Waited(once, reason.why());
+    }
+
+    public void add(Reason reason, String type) {
+        Path claim = claim(reason, type);
+        if (claim instanceof Path.Refused refused) {
+            refusals.add(refused);
+        } else {
+            waits.add((Path.Waited) claim);
+        }
+    }
+
+    /** The most frequent first. Each node's refusals of a type have its commonest reason, and nodes that share it are named together. */
+    public List<Path.Refused> refusals() {
+        return sum(refusals);
+    }
+
+    /** As {@link #refusals}. */
+    public static List<Path.Refused> sum(List<Path.Refused> refusals) {
+        List<Path.Refused> byReason = Tally.sum(
+                refusals, one -> List.of(one.by(), one.type(), one.why()), Path.Refused::plus);
+        List<Path.Refused> byNode =
+                Tally.sum(byReason, one -> List.of(one.by(), one.type()), Path.Refused::plus);
+        return Tally.sum(byNode, one -> List.of(one.type(), one.why()), Path.Refused::plus);
+    }
+
+    /** The most frequent first. */
+    List<Path.Waited> waits() {
+        return Tally.sum(waits, Path.Waited::what, Path.Waited::plus);
+    }
+}

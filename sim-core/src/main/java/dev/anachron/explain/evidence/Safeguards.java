@@ -1,0 +1,52 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.explain.Path;
+
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The refusals and waits by which nodes kept a promise. */
+public final class Safeguards {
+    private Safeguards() {}
+
+    /** The first reason that no node gives in another run, if its node handled the same input at the same moment there. */
+    public static Optional<Path> firstDifference(Trace run, Trace other) {
+        Set<String> theirs = other.reasons().stream()
+                .map(Reason::why)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return run.reasons().stream()
+                .filter(reason -> !theirs.contains(reason.why()))
+                .findFirst()
+                .flatMap(reason -> input(reason, run)
+                        .filter(own -> input(reason, other)
+                                .filter(same -> same.atNanos() == own.atNanos())
+                                .isPresent())
+                        .map(own -> Reasons.claim(
+                                reason,
+                                own instanceof Delivered message
+                                                && message.from().equals(reason.party())
+                                        ? message.message().type()
+                                        : "")));
+    }
+
+    /** The refusal that nodes gave most often. */
+    public static Optional<Path.Refused> commonestRefusal(Trace trace) {
+        Reasons reasons = new Reasons();
+        trace.reasons().forEach(reason -> reasons.add(reason, ""));
+        return reasons.refusals().stream().findFirst();
+    }
+
+    private static Optional<Input> input(Reason reason, Trace trace) {
+        return trace.of(Input.class)
+                .filter(input -> input.number() == reason.cause())
+                .findFirst()
+                .filter(input -> input.process().equals(reason.node()));
+    }
+}

@@ -1,0 +1,173 @@
+package dev.anachron.explain.evidence;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** In a store without a leader, a node has a change if one of its versions includes it or overwrote it. */
+public final class VersionPresence implements Copies.Presence {
+    private final Change change;
+    private final WriteOrder order;
+    private final @Nullable Noted made;
+
+    /** The latest write of each version of the object. A disk that has lost a version may give its number to another write. */
+    private final Map<Version, Fact.Written> writes = new TreeMap<>();
+
+    private final Set<Version> including = new TreeSet<>();
+    private final Set<Version> overwriting = new TreeSet<>();
+
+    /** By node, the versions into which it has merged the change. */
+    private final Map<NodeId, Set<Version>> merged = new TreeMap<>();
+
+    /** By node, the latest version with which it had the change. */
+    private final Map<NodeId, Version> held = new TreeMap<>();
+
+    /** Facts with which nodes took an older version of the object after the change was made, and who kept a hint of it. */
+    public final Map<Noted, Set<NodeId>> older = new LinkedHashMap<>();
+
+    private final Map<NodeId, ReplicaState> states = new TreeMap<>();
+
+    public VersionPresence(Change change, Dossier part) {
+        this.change = change;
+        this.order = WriteOrder.of(part);
+        Operation told = change.operation();
+        this.made = part.trace()
+                .of(Noted.class)
+                .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
+                .filter(noted -> noted.fact() instanceof Fact.Written written
+                        && written.version().equals(change.version()))
+                .reduce((one, later) -> told == null ? one : later)
+                .orElse(null);
+    }
+
+    /** The object of the change. */
+    public String key() {
+        return made == null ? "" : ((Fact.Written) made.fact()).command().key();
+    }
+
+    /** Whether replicas merge it into what they have, so that no later version drops it. */
+    public boolean merges() {
+        return made != null
+                && made.fact() instanceof Fact.Written written
+                && written.madeOf() == null
+                && !replaces(written);
+    }
+
+    private static boolean replaces(Fact.Written written) {
+        Command command = written.command();
+        return command instanceof Command.Write
+                || command instanceof Command.Delete
+                || command.conditional();
+    }
+
+    @Override
+    public void take(Noted noted, ReplicaState state, boolean had) {
+        states.put(noted.node(), state);
+        if (noted.fact() instanceof Fact.Written written
+                && written.command().key().equals(key())) {
+            merged.getOrDefault(noted.node(), new TreeSet<>()).remove(written.version());
+            take(written, noted.equals(made));
+        } else if (noted.fact() instanceof Fact.Stored stored
+                && state.versions(key()).contains(stored.version())) {
+            Version version = stored.version();
+            if (had && merges() && noted.cause() != TraceEvent.NO_INPUT) {
+                merged.computeIfAbsent(noted.node(), unused -> new TreeSet<>()).add(version);
+            } else if (!merges()
+                    && !including.isEmpty()
+                    && !has(state)
+                    && order.precedes(version, change.version())) {
+                older.put(
+                        noted,
+                        states.values().stream()
+                                .filter(other -> other.keepsHint(version))
+                                .map(ReplicaState::node)
+                                .collect(Collectors.toCollection(TreeSet::new)));
+            }
+            if (including.contains(version)) {
+                held.put(noted.node(), version);
+            }
+        }
+    }
+
+    private void take(Fact.Written written, boolean itself) {
+        Version version = written.version();
+        List<Version> madeOf = written.madeOf();
+        writes.put(version, written);
+        // The sources are earlier writes, even one with the same version.
+        boolean includes = madeOf != null && madeOf.stream().anyMatch(including::contains);
+        boolean overwrites = madeOf != null && madeOf.stream().anyMatch(overwriting::contains);
+        including.remove(version);
+        overwriting.remove(version);
+        if (itself) {
+            including.add(version);
+        } else if (madeOf == null || replaces(written)) {
+            if (order.precedes(change.version(), version) && (!merges() || replaces(written))) {
+                overwriting.add(version);
+            }
+        } else if (includes) {
+            including.add(version);
+        } else if (overwrites) {
+            overwriting.add(version);
+        }
+    }
+
+    /** Whether a node has the change itself, or a version that includes it. */
+    boolean includes(ReplicaState state) {
+        Set<Version> own = merged.getOrDefault(state.node(), Collections.emptySortedSet());
+        return state.versions(key()).stream()
+                .anyMatch(version -> including.contains(version) || own.contains(version));
+    }
+
+    /** Whether a version includes the change or overwrote it. */
+    public boolean covers(Version version) {
+        return including.contains(version) || overwriting.contains(version);
+    }
+
+    @Override
+    public boolean has(ReplicaState state) {
+        return includes(state) || state.versions(key()).stream().anyMatch(overwriting::contains);
+    }
+
+    public Fact.@Nullable Written write(Version version) {
+        return writes.get(version);
+    }
+
+    @Override
+    public void restart(NodeId node) {}
+
+    @Override
+    public Copy loss(Change lost, Noted noted) {
+        Fact.Written before = writes.get(held.getOrDefault(noted.node(), change.version()));
+        Fact.Written by = noted.fact() instanceof Fact.Stored stored
+                        && stored.holding() == Fact.Stored.Holding.TAKEN
+                ? writes.get(stored.version())
+                : null;
+        return before == null || by == null
+                ? Copies.Presence.super.loss(lost, noted)
+                : new Copy.Replaced(noted.atNanos(), lost, List.of(noted.node()), before, by);
+    }
+
+    @Override
+    public @Nullable Noted made() {
+        return made;
+    }
+}

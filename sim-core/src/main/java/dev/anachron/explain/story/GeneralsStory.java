@@ -1,0 +1,151 @@
+package dev.anachron.explain.story;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.OralMessage;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The story of wrong decisions by oral messages: who altered the order, and what each lieutenant had heard. */
+final class GeneralsStory {
+    private final StoryBuilder story;
+    private final long instance;
+    private final List<Sent> sent = new ArrayList<>();
+    private final List<Delivered> delivered = new ArrayList<>();
+
+    private GeneralsStory(long instance, StoryBuilder story) {
+        this.story = story;
+        this.instance = instance;
+        for (TraceEvent event : story.trace().events()) {
+            if (event instanceof Sent one && concerns(one.message())) {
+                sent.add(one);
+            } else if (event instanceof Delivered one && concerns(one.message())) {
+                delivered.add(one);
+            }
+        }
+    }
+
+    /** Empty unless the facts are decisions that were made by oral messages. */
+    static List<Claim> of(List<Noted> facts, StoryBuilder story) {
+        return !facts.isEmpty() && facts.get(0).fact() instanceof Fact.Chosen chosen
+                ? new GeneralsStory(chosen.proposal().position(), story).tell(facts)
+                : List.of();
+    }
+
+    private boolean concerns(Message message) {
+        return message instanceof OralMessage order && order.instance() == instance;
+    }
+
+    private List<Claim> tell(List<Noted> decisions) {
+        if (sent.isEmpty()) {
+            return List.of();
+        }
+        NodeId commander = sent.get(0).from();
+        long endNanos = decisions.get(decisions.size() - 1).atNanos();
+        story.add(passed(sent.get(0).atNanos(), List.of(commander), null));
+        tellTraitors(endNanos);
+        for (Noted decision : decisions) {
+            story.add(
+                    decision.node().equals(commander)
+                            ? new Step.Stated(decision.atNanos(), decision)
+                            : decided(decision));
+        }
+        return story.end(
+                sent.get(0).atNanos(), endNanos, new Conclusion.Broken(endNanos, decisions));
+    }
+
+    /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */
+    private void tellTraitors(long untilNanos) {
+        int longest = story.trace()
+                .of(Sent.class)
+                .filter(one -> one.message() instanceof OralMessage)
+                .mapToInt(one -> path(one.message()).size())
+                .max()
+                .orElse(0);
+        Map<NodeId, Long> decidedNanos = new TreeMap<>();
+        for (Noted noted : story.trace().events().noted(Fact.Chosen.class)) {
+            if (((Fact.Chosen) noted.fact()).proposal().position() >= instance) {
+                decidedNanos.putIfAbsent(noted.node(), noted.atNanos());
+            }
+        }
+        Set<NodeId> told = new TreeSet<>();
+        for (Delivered heard : delivered) {
+            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to()))
+                    .toList();
+            if (path.size() <= longest
+                    && heard.atNanos()
+                            < Math.min(
+                                    untilNanos,
+                                    decidedNanos.getOrDefault(heard.to(), untilNanos))) {
+                GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
+                if (!passed.isLoyal() && told.add(heard.to())) {
+                    story.add(passed);
+                }
+            }
+        }
+    }
+
+    private GeneralsClaim.Passed passed(
+            long atNanos, List<NodeId> path, @Nullable Delivered heard) {
+        List<Sent> orders =
+                sent.stream().filter(one -> path(one.message()).equals(path)).toList();
+        List<NodeId> omitted =
+                allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
+        return new GeneralsClaim.Passed(
+                atNanos, path.get(path.size() - 1), instance, heard, orders, omitted);
+    }
+
+    private Claim decided(Noted decision) {
+        Map<NodeId, Delivered> bySender = new TreeMap<>();
+        boolean deeper = false;
+        for (Delivered one : delivered) {
+            if (one.to().equals(decision.node()) && path(one.message()).size() <= 2) {
+                bySender.putIfAbsent(one.from(), one);
+            } else if (one.to().equals(decision.node())) {
+                deeper |= one.number() < decision.cause();
+            }
+        }
+        List<Delivered> reports = bySender.values().stream()
+                .filter(one -> one.number() < decision.cause())
+                .toList();
+        List<NodeId> silent = allBut(
+                Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));
+        return new GeneralsClaim.Decided(
+                decision.atNanos(),
+                decision,
+                reports,
+                silent,
+                (long) bySender.size() - reports.size(),
+                deeper);
+    }
+
+    private List<NodeId> allBut(Stream<NodeId> generals) {
+        List<NodeId> some = generals.toList();
+        return story.part.shard().nodes().stream()
+                .filter(node -> !some.contains(node))
+                .toList();
+    }
+
+    private static List<NodeId> path(Message order) {
+        return ((OralMessage) order).path();
+    }
+
+}

@@ -1,0 +1,78 @@
+package dev.anachron.explain.story;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.CausalGraph.Link;
+import dev.anachron.trace.Storm;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The story of a storm: the faults before it, the loop that feeds it, and whether clients were still served. */
+public final class StormStory {
+
+    /** The loop is sought this many events into the storm, when it has settled. */
+    private static final int SETTLED = 100;
+
+    private StormStory() {}
+
+    static List<Claim> of(StoryBuilder story) {
+        Storm storm = Objects.requireNonNull(story.trace().aftermath().storm());
+        story.stateLastFacts(storm.node(), storm.fromNanos() - 1);
+        loop(storm, story.trace()).ifPresent(story::add);
+        long served = story.part.history().operations().stream()
+                .filter(one -> one.ok() && one.invokedNanos() >= storm.fromNanos())
+                .count();
+        return story.end(
+                0, storm.untilNanos(), new Conclusion.Stormed(storm.untilNanos(), storm, served));
+    }
+
+    /** Goes back from an event of the storm until a node handles the same type of input again. */
+    private static Optional<Claim> loop(Storm storm, Trace trace) {
+        List<TraceEvent> typical = trace.events().stream()
+                .filter(event -> event.atNanos() >= storm.fromNanos())
+                .filter(event -> storm.kind() == Storm.Kind.TIMERS
+                        ? event instanceof TimerFired fired
+                                && fired.node().equals(storm.node())
+                                && List.of(type(fired), fired.timer().getClass().getSimpleName())
+                                        .contains(storm.type())
+                        : event instanceof Sent sent && sent.message().type().equals(storm.type()))
+                .limit(SETTLED)
+                .toList();
+        List<Input> inputs = new ArrayList<>();
+        for (List<Link> links : CausalGraph.causes(trace.events(), StoryBuilder.last(typical, 1))
+                .values()) {
+            for (Link link : links) {
+                Input last = links.get(0).input();
+                inputs.add(0, link.input());
+                if (inputs.size() > 1
+                        && link.input().process().equals(last.process())
+                        && type(link.input()).equals(type(last))) {
+                    return Optional.of(new NodeClaim.Loop(last.atNanos(), List.copyOf(inputs)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The type of a message, or the name with which a timer describes itself. */
+    public static String type(Input input) {
+        if (input instanceof Delivered delivered) {
+            return delivered.message().type();
+        }
+        String text = ((TimerFired) input).timer().text() + " ";
+        return text.substring(0, text.indexOf(' '));
+    }
+}

@@ -1,0 +1,5 @@
+/** Chooses the story for a verdict. Begin at {@link Explanation}. */
+@NullMarked
+package dev.anachron.explain.story;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,277 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Described;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.ConsensusClaim.BrokePromise;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Decision;
+import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.explain.ConsensusClaim.Kept;
+import dev.anachron.explain.ConsensusClaim.Members;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+import dev.anachron.explain.ConsensusClaim.OutOfOrder;
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.ConsensusClaim.Removed;
+import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.ConsensusClaim.Restored;
+import dev.anachron.explain.ConsensusClaim.RuleBroken;
+import dev.anachron.explain.ConsensusClaim.SameBallot;
+import dev.anachron.explain.ConsensusClaim.Unready;
+import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The sentences for each {@link ConsensusClaim}. */
+record ConsensusSentences(Notation say) {
+    String of(ConsensusClaim claim) {
+        if (claim instanceof Disagreed two) {
+            return "So " + disagreed(two) + ".";
+        } else if (claim instanceof RuleBroken broken) {
+            return broken.step().isEmpty()
+                    ? "That breaks the rule " + broken.rule().text() + ". "
+                            + broken.rule().sentence()
+                    : "So " + broken.step() + ". That breaks the rule "
+                            + broken.rule().text() + ".";
+        }
+        return clause(claim) + ".";
+    }
+
+    /** A step, beginning with a node's name. */
+    String clause(ConsensusClaim claim) {
+        if (claim instanceof Reported report) {
+            return message(report.reply()) + (report.listed() ? " told " : " did not tell ")
+                    + say.name(report.reply().to()) + " that "
+                    + say.name(report.reply().from()) + " had accepted " + value(report.accepted())
+                    + " in " + era(BallotSteps.ballot(report.accepted()));
+        } else if (claim instanceof Proposed proposed) {
+            return say.name(proposed.proposer()) + " proposed " + value(proposed.noted())
+                    + instance(proposed.noted()) + " in "
+                    + era(BallotSteps.ballot(proposed.noted()))
+                    + (proposed.heard().isEmpty()
+                            ? ""
+                            : ", after hearing from " + say.names(proposed.heard()));
+        } else if (claim instanceof Quorum quorum) {
+            return quorum(quorum);
+        }
+        Noted noted = ((Decision) claim).noted();
+        return say.name(noted.node()) + ofVotes(claim, noted).orElseGet(() -> ofLog(claim, noted));
+    }
+
+    private Optional<String> ofVotes(ConsensusClaim claim, Noted noted) {
+        String words = null;
+        if (claim instanceof Elected elected) {
+            Fact.Append lacked = elected.lacked();
+            words = " became " + Roles.told((Fact.Role) noted.fact())
+                    + (elected.voters().isEmpty()
+                            ? ""
+                            : ", elected by " + say.names(elected.voters()) + " (with itself "
+                                    + share(elected.voters().size() + 1, elected.nodes()) + ")")
+                    + (lacked == null ? "" : ". Its log lacked " + say.entry(lacked.entry()));
+        } else if (claim instanceof VotedTwice twice) {
+            words = " voted for " + candidate(noted) + " in " + era(NodeFacts.epoch(noted))
+                    + ", although it had voted for " + candidate(twice.first()) + " in that "
+                    + say.era() + (twice.restarted() ? " before its restart" : "");
+        } else if (claim instanceof VotedForOlderLog vote) {
+            words = " voted for " + candidate(noted) + ", whose log was behind its own: it "
+                    + (vote.candidates().equals(Version.NONE)
+                            ? "was empty"
+                            : "ended with " + say.entry(vote.candidates()))
+                    + ", and its own ended with " + say.entry(vote.own());
+        } else if (claim instanceof PassedOver over) {
+            words = " was chosen to lead with a log up to index " + over.own().position() + " of "
+                    + era(over.own().epoch()) + ", although the voter " + say.name(over.voter())
+                    + " had a newer one, up to index " + over.voters().position() + " of "
+                    + era(over.voters().epoch());
+        } else if (claim instanceof Miscounted wrong) {
+            words = miscounted(wrong)
+                    + (wrong.flaw() == Miscounted.Flaw.OLD
+                            ? ", sent at " + SimTime.moment(wrong.askedNanos())
+                            : "");
+        } else if (claim instanceof Members members) {
+            words = " had the members " + say.names(members.members()) + " in its log";
+        } else if (claim instanceof BrokePromise broke) {
+            words = " accepted " + value(noted) + " in " + era(BallotSteps.ballot(noted))
+                    + ", although it had agreed to the higher " + era(broke.ballot()) + " at "
+                    + SimTime.moment(broke.promisedNanos())
+                    + (broke.restarted() ? ", before its restart" : "");
+        } else if (claim instanceof SameBallot same) {
+            boolean own = same.first().node().equals(noted.node());
+            words = " began " + era(NodeFacts.epoch(noted)) + ", which "
+                    + (own ? "it" : say.name(same.first().node())) + " had already used"
+                    + (own && same.restarted() ? " before its restart" : "");
+        }
+        return Optional.ofNullable(words);
+    }
+
+    /** Only the reply on which a node decided is known to have counted. */
+    String miscounted(Miscounted wrong) {
+        return (wrong.decided() ? " counted " : " got ")
+                + message(wrong.reply())
+                + switch (wrong.flaw()) {
+                    case OLD ->
+                        wrong.noted().fact() instanceof Fact.Served
+                                ? ", the answer to a message from before the read"
+                                : ", a late answer to an earlier request";
+                    case REPEATED -> " a second time";
+                    case REFUSAL ->
+                        wrong.decided() ? " as consent, although it was a refusal" : ", a refusal";
+                };
+    }
+
+    private String ofLog(ConsensusClaim claim, Noted noted) {
+        if (claim instanceof Committed commit) {
+            return " committed " + entry(commit.entry()) + " when "
+                    + (commit.byMinority() ? "only " : "") + say.names(commit.holders())
+                    + " had it (" + share(commit.holders().size(), commit.nodes()) + ")"
+                    + (commit.old()
+                            ? ", without committing an entry of its own " + era(commit.epoch())
+                            : "");
+        } else if (claim instanceof Forgot forgot) {
+            return " acknowledged " + value(noted)
+                    + (forgot.saved()
+                            ? " and wrote it to its disk, but no longer had it after"
+                            : " before saving it, and lost it in")
+                    + " its crash at " + SimTime.moment(forgot.crashNanos());
+        } else if (claim instanceof Removed removed) {
+            return " removed " + entry(removed.entry()) + removal(removed);
+        } else if (claim instanceof Kept kept) {
+            return " kept its old " + say.entry(kept.entry().entry()) + keeping(kept);
+        } else if (claim instanceof Misplaced wrong) {
+            return " appended " + value(noted) + " at index "
+                    + Contents.entry(noted).entry().position() + ", although "
+                    + message(wrong.message()) + " had it at index " + wrong.index();
+        } else if (claim instanceof OutOfOrder wrong) {
+            return noted.fact() instanceof Fact.Snapshot snapshot
+                    ? " installed an old snapshot that ended at index "
+                            + snapshot.last().position()
+                            + ", although it had executed its log up to index " + wrong.applied()
+                    : " executed " + value(noted) + " at index "
+                            + Contents.entry(noted).entry().position() + ", although index "
+                            + (wrong.applied() + 1) + " was next";
+        } else if (claim instanceof Unready unready) {
+            return " answered a read as the new leader before it had executed an entry of its own "
+                    + era(unready.epoch());
+        }
+        Restored restored = (Restored) claim;
+        return " had installed a snapshot at "
+                + SimTime.moment(restored.snapshot().atNanos()) + " that included " + value(noted)
+                + " as " + say.entry(restored.first()) + ", but it executed that request again";
+    }
+
+    String removal(Removed removed) {
+        if (removed.compacted()) {
+            return " from its log when it took a snapshot that did not include that entry";
+        }
+        return " from its log on " + message(removed.message())
+                + (removed.outdated()
+                        ? ", although that message was of an earlier " + say.era()
+                        : ", although " + say.name(removed.message().from())
+                                + " had that entry, too");
+    }
+
+    String keeping(Kept kept) {
+        return ", which " + say.name(kept.message().from()) + " did not have, and "
+                + (kept.noted().fact() instanceof Fact.Append
+                        ? "appended behind it"
+                        : "committed it")
+                + " on " + message(kept.message());
+    }
+
+    private String quorum(Quorum quorum) {
+        Noted noted = quorum.noted();
+        String what = value(noted) + instance(noted);
+        String where = " in " + era(quorum.ballot()) + " ("
+                + share(quorum.acceptors().size(), quorum.nodes()) + ")";
+        if (!(noted.fact() instanceof Fact.Chosen)) {
+            return say.names(quorum.acceptors()) + " had accepted " + what + where;
+        }
+        return say.name(noted.node()) + " decided " + what + upon(quorum) + ". "
+                + (quorum.acceptors().isEmpty()
+                        ? "No node had accepted it"
+                        : (quorum.byMinority() ? "Only " : "") + say.names(quorum.acceptors())
+                                + " had accepted it" + where);
+    }
+
+    static String upon(Quorum quorum) {
+        return quorum.upon().isEmpty() ? "" : " on receiving " + quorum.upon();
+    }
+
+    String disagreed(Disagreed two) {
+        Fact.Append one = Contents.entry(two.first());
+        Fact.Append other = Contents.entry(two.second());
+        String who = say.names(
+                Stream.of(two.first().node(), two.second().node()).distinct().toList());
+        String values = value(two.first()).equals(value(two.second()))
+                ? value(two.first()) + " and another such request"
+                : value(two.first()) + " and " + value(two.second());
+        if (two.second().fact() instanceof Fact.Chosen) {
+            return who + " decided different values" + instance(two.second()) + ": " + values;
+        }
+        return who + " executed different entries at index " + one.entry().position() + ": "
+                + (one.entry().epoch() != other.entry().epoch()
+                        ? value(two.first()) + " of " + era(one.entry().epoch()) + ", and "
+                                + value(two.second()) + " of "
+                                + era(other.entry().epoch())
+                        : values);
+    }
+
+    String candidate(Noted vote) {
+        return NodeFacts.candidate(vote).equals(vote.node())
+                ? "itself"
+                : say.name(NodeFacts.candidate(vote));
+    }
+
+    String message(Delivered message) {
+        return say.name(message.from()) + "'s " + message.message().type();
+    }
+
+    String era(long epoch) {
+        return say.era() + " " + epoch;
+    }
+
+    static String share(int count, int nodes) {
+        return count + " of " + Counts.of(nodes, "node");
+    }
+
+    private static String instance(Noted noted) {
+        return " for instance " + Contents.entry(noted).entry().position();
+    }
+
+    private String entry(Fact.Append entry) {
+        return say.entry(entry.entry()) + " with " + value(entry.content());
+    }
+
+    String value(Noted noted) {
+        return noted.fact() instanceof Fact.Snapshot snapshot
+                ? "a snapshot up to index " + snapshot.last().position()
+                : value(Contents.entry(noted).content());
+    }
+
+    /** {@code c1's write x=1}; other contents in quotation marks. */
+    String value(Described content) {
+        Contents parts = new Contents(content);
+        return parts.command()
+                .map(command ->
+                        parts.client().map(client -> say.name(client) + "'s ").orElse("")
+                                + command.text())
+                .orElseGet(() -> "\"" + content.text() + "\"");
+    }
+}

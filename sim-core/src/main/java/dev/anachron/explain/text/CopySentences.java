@@ -1,0 +1,146 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Stamp;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+
+/** The sentences about the copies of a change. */
+record CopySentences(Notation say) {
+    String of(Copy copy) {
+        if (copy instanceof Copy.Made made) {
+            return made(made.change(), made.noted());
+        } else if (copy instanceof Copy.Holders holders) {
+            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had "
+                    + say.change(holders.change()) + " then"
+                    + (holders.without().isEmpty()
+                            ? "."
+                            : ", " + say.names(holders.without()) + " did not.");
+        } else if (copy instanceof Copy.OfVersions claim) {
+            return new VersionSentences(say).of(claim);
+        } else if (copy instanceof Copy.OfRequest claim) {
+            return new RequestSentences(say).of(claim);
+        } else if (copy instanceof Copy.Lacked lacked) {
+            return say.name(lacked.node()) + " did not have " + say.own(lacked.change()) + " then.";
+        } else if (copy instanceof Copy.Behind behind) {
+            return say.name(behind.node()) + " had "
+                    + (behind.logged()
+                            ? say.entry(behind.change().version()) + " in its log, but had "
+                            : "")
+                    + (behind.applied().equals(Version.NONE)
+                            ? "not executed any entry yet."
+                            : "executed the log only up to " + say.entry(behind.applied()) + ".");
+        } else if (copy instanceof Copy.LedOn led) {
+            return ledOn(led);
+        } else if (copy instanceof Copy.ClockError clock) {
+            return "By then the clock of " + say.name(clock.node()) + " was "
+                    + Stamp.error(clock.errorNanos()) + ".";
+        } else if (copy instanceof Copy.Unsaved unsaved) {
+            return "Since " + say.own(unsaved.operation()) + ", " + say.name(unsaved.node())
+                    + " had saved nothing to its disk"
+                    + (unsaved.silent() ? " and sent nothing to another node." : ".");
+        } else if (copy instanceof Copy.Decided decided) {
+            return Notation.capitalised(decision(decided)) + ".";
+        } else if (copy instanceof Copy.ElectedWithout without) {
+            return "The log of " + say.name(without.node())
+                    + (without.last().equals(Version.NONE)
+                            ? " was empty."
+                            : " ended at " + without.last() + ", without "
+                                    + say.change(without.change()) + ".");
+        } else if (copy instanceof Copy.Gone gone) {
+            return gone(gone);
+        } else if (copy instanceof Copy.Replaced replaced) {
+            boolean itself = replaced.held().version().equals(replaced.change().version());
+            return say.names(replaced.nodes()) + " replaced "
+                    + say.name(replaced.held().client()) + "'s " + (itself ? "" : "later ")
+                    + replaced.held().command().text() + (itself ? "" : ", which included it,")
+                    + " by " + say.name(replaced.by().client()) + "'s "
+                    + replaced.by().command().text()
+                    + (itself ? ", which had been made without it." : ", which did not.");
+        } else if (copy instanceof Copy.InPlace other) {
+            return say.name(other.noted().node()) + " committed another entry in that place: "
+                    + Notation.content((Fact.Apply) other.noted().fact()) + ".";
+        } else if (copy instanceof Copy.Older older) {
+            NodeId from = older.from();
+            String write =
+                    older.older().client() + "'s " + older.older().command().text();
+            return say.name(older.node())
+                    + (from == null
+                            ? " still had " + write + " on its disk."
+                            : " got " + write + " from " + say.name(from)
+                                    + (older.hint()
+                                            ? ", which had kept it as a hint for another node."
+                                            : "."));
+        }
+        Copy.Merged merged = (Copy.Merged) copy;
+        String node = say.name(merged.message().to());
+        return node + " got the copy of " + say.name(merged.message().from())
+                + ", which still had " + merged.item().text() + ". After the merge, " + node
+                + " had it again.";
+    }
+
+    private String made(Change change, Noted noted) {
+        String node = say.name(noted.node());
+        if (noted.fact() instanceof Fact.Written written) {
+            return node + " took " + written.command().text() + " from "
+                    + say.name(written.client()) + ".";
+        } else if (noted.fact() instanceof Fact.Apply apply) {
+            return node + " committed " + Notation.content(apply) + " as "
+                    + say.entry(apply.entry()) + ".";
+        }
+        Command command = change.command();
+        return node + " put "
+                + (command == null ? ((Fact.Append) noted.fact()).content() : command).text()
+                + " into its log as " + say.entry(change.version()) + ".";
+    }
+
+    private String gone(Copy.Gone gone) {
+        String nodes = say.names(gone.nodes());
+        boolean one = gone.nodes().size() == 1;
+        if (!(gone.event() instanceof Noted noted)) {
+            String lacked = (one ? "its disk" : "their disks") + " did not have "
+                    + say.change(gone.change()) + ".";
+            return gone.down()
+                    ? "In the end " + nodes + Notation.were(gone.nodes().size()) + " down, and "
+                            + lacked
+                    : "When " + nodes + " started again, " + lacked;
+        } else if (noted.fact() instanceof Fact.Stored) {
+            return nodes
+                    + (gone.change().command() instanceof Command.Delete ? " forgot " : " dropped ")
+                    + say.change(gone.change()) + ".";
+        }
+        String entry = say.entry(gone.change().version());
+        if (noted.fact() instanceof Fact.Truncate) {
+            return nodes + " removed " + entry + " from " + (one ? "its log." : "their logs.");
+        } else if (noted.fact() instanceof Fact.Snapshot) {
+            return nodes + " took over a snapshot without " + entry + ".";
+        }
+        return nodes + " replaced " + entry + " by another one"
+                + (noted.fact() instanceof Fact.Append append
+                        ? ": " + append.content().text()
+                        : "") + ".";
+    }
+
+    private String ledOn(Copy.LedOn led) {
+        return say.name(led.own().node()) + " went on leading "
+                + Roles.reign((Fact.Role) led.own().fact())
+                + ", although " + say.name(led.message().from()) + "'s "
+                + led.message().message().type()
+                + " had reached it at " + SimTime.moment(led.message().atNanos()) + ", after "
+                + say.name(led.later().node()) + " had begun to lead "
+                + Roles.reign((Fact.Role) led.later().fact()) + ".";
+    }
+
+    String decision(Copy.Decided decided) {
+        return "when " + say.name(decided.reason().node()) + " heard from "
+                + say.name(decided.reason().party()) + ", " + decided.reason().why();
+    }
+
+}

@@ -1,0 +1,85 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Znodes;
+import dev.anachron.trace.TraceEvent.Noted;
+
+/** The words for a fact that a node noted. */
+record FactSentences(Notation say) {
+    String of(Noted noted) {
+        Fact fact = noted.fact();
+        if (fact instanceof Fact.Lease lease) {
+            return lease(lease, noted.node());
+        }
+        String node = say.name(noted.node());
+        if (fact instanceof Fact.Role role) {
+            return node + " became " + Roles.told(role);
+        } else if (fact instanceof Fact.Voted vote) {
+            return node + " voted for " + say.name(vote.candidate()) + " in " + vote.era() + " "
+                    + vote.epoch();
+        } else if (fact instanceof Fact.Append append) {
+            return node + " put " + say.entry(append.entry()) + " into its log: "
+                    + append.content().text();
+        } else if (fact instanceof Fact.Apply apply) {
+            return node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
+        } else if (fact instanceof Fact.Chosen chosen) {
+            return node + " took this to be chosen for instance "
+                    + chosen.proposal().position() + ": " + chosen.value().text();
+        } else if (fact instanceof Fact.Accepted accepted) {
+            return node + " accepted " + accepted.value().text() + " for instance "
+                    + accepted.proposal().position() + " in " + say.era() + " "
+                    + accepted.proposal().epoch();
+        } else if (fact instanceof Fact.Commit commit) {
+            return node + " committed its log up to index " + commit.index();
+        } else if (fact instanceof Fact.Recover recover) {
+            return node
+                    + (recover.lastIndex() == 0
+                            ? " found no entry on its disk"
+                            : " found its log on its disk up to index " + recover.lastIndex());
+        } else if (fact instanceof Fact.Served served) {
+            return node + " answered a read of " + say.name(served.client()) + " from "
+                    + served.how().prose();
+        } else if (fact instanceof Fact.Truncate truncate) {
+            return node + " removed the end of its log from index " + truncate.fromIndex() + " on";
+        } else if (fact instanceof Fact.Snapshot snapshot) {
+            return node + " took over the snapshot of " + snapshot.last();
+        } else if (fact instanceof Fact.Ring ring) {
+            return "By its own clock, " + node + " took a step in the change of the ring: it "
+                    + ring.step().words();
+        } else if (fact instanceof Fact.Event event) {
+            return node
+                    + switch (event.kind()) {
+                        case WORKS -> " took a step of its own";
+                        case SENDS -> " sent a message";
+                        case RECEIVES -> " received a message";
+                    }
+                    + " at logical time " + event.time();
+        } else if (fact instanceof Fact.SessionEnds end) {
+            return node + " counted " + SimTime.length(end.silentNanos())
+                    + " without a sign of life from " + say.name(Znodes.client(end.session()))
+                    + ", and ended its session";
+        }
+        return node + " noted: " + fact.text();
+    }
+
+    private String lease(Fact.Lease lease, NodeId node) {
+        String client = say.name(lease.client());
+        return switch (lease.change()) {
+            case GIVEN ->
+                client + " was given the " + lease.lock() + " with token " + lease.token();
+            case RELEASED ->
+                client + " gave "
+                        + (lease.lock().equals(Command.Acquire.ELECTION)
+                                ? "up the lead"
+                                : "the " + lease.lock() + " back");
+            case EXPIRED ->
+                "By the clock of " + say.name(node) + ", the lease of " + client + " had expired";
+            case SESSION_ENDED ->
+                client + "'s session was over, and its node in /" + lease.lock() + " vanished";
+        };
+    }
+}

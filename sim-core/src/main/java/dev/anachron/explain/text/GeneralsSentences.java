@@ -1,0 +1,87 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.GeneralsClaim;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The sentences for orders and the decisions that follow from them. */
+record GeneralsSentences(Notation say) {
+    String of(GeneralsClaim claim) {
+        return claim instanceof GeneralsClaim.Passed passed
+                ? passed(passed)
+                : decided((GeneralsClaim.Decided) claim);
+    }
+
+    private String passed(GeneralsClaim.Passed passed) {
+        String general = say.name(passed.general());
+        Delivered heard = passed.heard();
+        String who = heard == null
+                ? "The commander " + general + " sent "
+                : general + " had got " + quoted(GeneralsClaim.plan(heard.message())) + " from "
+                        + say.name(heard.from()) + ", but passed on ";
+        return who + byPlan(passed.orders(), Sent::message, Sent::to, " to ", passed.omitted())
+                + ".";
+    }
+
+    private String decided(GeneralsClaim.Decided decided) {
+        return decision(decided.decision()) + ". It had heard "
+                + byPlan(
+                        decided.reports(),
+                        Delivered::message,
+                        Delivered::from,
+                        " from ",
+                        decided.silent())
+                + (decided.deeper() ? "; and their reports about each other." : ".")
+                + (decided.late() == 0 ? "" : " " + Notation.capitalised(late(decided)) + ".");
+    }
+
+    String decision(Noted noted) {
+        return say.name(noted.node()) + " decided on "
+                + quoted(((Fact.Chosen) noted.fact()).value());
+    }
+
+    String late(GeneralsClaim.Decided decided) {
+        return (decided.late() == 1 ? "one report" : decided.late() + " reports") + " reached "
+                + say.name(decided.decision().node()) + " only after its time for waiting was over";
+    }
+
+    private <E> String byPlan(
+            List<E> events,
+            Function<E, Message> message,
+            Function<E, NodeId> party,
+            String preposition,
+            List<NodeId> without) {
+        Map<String, List<NodeId>> parties = new LinkedHashMap<>();
+        for (E event : events) {
+            parties.computeIfAbsent(
+                            quoted(GeneralsClaim.plan(message.apply(event))),
+                            unused -> new ArrayList<>())
+                    .add(party.apply(event));
+        }
+        if (!without.isEmpty()) {
+            parties.put("nothing", without);
+        }
+        return parties.entrySet().stream()
+                .map(one -> one.getKey()
+                        + preposition
+                        + say.names(one.getValue().stream().sorted().toList()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String quoted(Described plan) {
+        return "\"" + plan.text() + "\"";
+    }
+}

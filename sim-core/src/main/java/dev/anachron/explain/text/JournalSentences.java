@@ -1,0 +1,185 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.TransactionClaim;
+
+import dev.anachron.base.Action;
+import dev.anachron.base.Enumerations;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.explain.TransactionClaim.Took;
+import dev.anachron.spi.internal.TransactionStep;
+import dev.anachron.spi.internal.TransactionStep.Abandoned;
+import dev.anachron.spi.internal.TransactionStep.AbortChosen;
+import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
+import dev.anachron.spi.internal.TransactionStep.CommitWait;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Compared;
+import dev.anachron.spi.internal.TransactionStep.Executed;
+import dev.anachron.spi.internal.TransactionStep.Guard;
+import dev.anachron.spi.internal.TransactionStep.Inquired;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
+import dev.anachron.spi.internal.TransactionStep.Slept;
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+import dev.anachron.spi.internal.TransactionStep.Victim;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.spi.internal.TransactionStep.Waited;
+
+import java.util.List;
+
+/** The sentence for each step in the journal of transactions, without its full stop. */
+record JournalSentences(Notation say) {
+    String of(Took took) {
+        TransactionStep step = took.step();
+        if (step instanceof Snapshot snapshot) {
+            return who(took)
+                    + switch (snapshot.source()) {
+                        case ORACLE -> " took its snapshot";
+                        case CLOCK ->
+                            " took its snapshot, with the timestamp "
+                                    + SimTime.moment(Math.max(0, snapshot.time()))
+                                    + " from the clock of " + node(took);
+                        case PARTICIPANT -> " took a snapshot of " + node(took) + " alone";
+                    };
+        } else if (step instanceof Executed done) {
+            return who(took) + " " + did(done.actions())
+                    + (done.guard() == Guard.SHORT_LOCK
+                            ? ", and released the read lock at once"
+                            : "");
+        } else if (step instanceof Compared test) {
+            return who(took) + " needed a sum of at "
+                    + (test.condition().least() ? "least " : "most ")
+                    + test.condition().bound() + ", found " + test.sum()
+                    + (test.condition().allows(test.sum())
+                            ? ", and went on"
+                            : ", and skipped the rest");
+        } else if (step instanceof Slept sleep) {
+            return who(took) + " began its own wait of " + SimTime.length(sleep.nanos());
+        } else if (step instanceof Waited wait) {
+            return who(took) + " waited at " + node(took) + " for the lock on " + wait.target()
+                    + (wait.held()
+                            ? ", which " + others(took) + " held"
+                            : ", for which " + others(took) + " had asked first");
+        } else if (step instanceof Victim) {
+            return node(took) + " found a deadlock, and aborted " + who(took);
+        } else if (step instanceof Aborted) {
+            return who(took) + " was aborted, since " + ground(took);
+        } else if (step instanceof Committed commit) {
+            return switch (commit.decision()) {
+                case NOT_NEEDED -> who(took) + " committed";
+                case LOG -> node(took) + " decided to commit " + who(took);
+                case MEMORY ->
+                    node(took) + " decided to commit " + who(took)
+                            + ", without logging the decision";
+                case MAJORITY ->
+                    node(took) + " learned that a majority had decided to commit " + who(took);
+            };
+        }
+        return node(took) + ofCommit(step, who(took));
+    }
+
+    private static String ofCommit(TransactionStep step, String who) {
+        if (step instanceof Prepared prepare) {
+            return ", the coordinator of " + who + ", asked " + NodeId.list(prepare.participants())
+                    + " to prepare";
+        } else if (step instanceof Voted vote) {
+            return " voted to commit " + who + (vote.logged() ? "" : ", without logging its vote");
+        } else if (step instanceof Inquired asked) {
+            return " asked " + (asked.ofMajority() ? "the other nodes" : "the coordinator")
+                    + " for the decision on " + who;
+        } else if (step instanceof CommitWait wait) {
+            return " held " + who + " back for " + SimTime.length(wait.nanos())
+                    + ", to let its timestamp pass (commit wait)";
+        } else if (step instanceof Applied applied) {
+            return " applied the commit of " + who
+                    + (applied.writes().isEmpty() ? "" : ": " + values(applied.writes()));
+        } else if (step instanceof CommitIgnored) {
+            return " was told to commit " + who + ", but had no record of it";
+        } else if (step instanceof PresumedAbort answer) {
+            return " had no record of a decision on " + who + ", and told " + answer.participant()
+                    + " to abort";
+        } else if (step instanceof AbortChosen) {
+            return " learned that a majority had decided to abort " + who;
+        } else if (step instanceof Abandoned given) {
+            return " dropped " + who + ", since it had heard nothing about it from its coordinator "
+                    + given.coordinator() + " for too long";
+        }
+        return " rolled " + who + " back, and released its locks";
+    }
+
+    /** Why an attempt was aborted, as a clause. */
+    String ground(Took abort) {
+        Aborted step = (Aborted) abort.step();
+        return switch (step.ground()) {
+            case DEADLOCK -> "it was in a deadlock";
+            case CHANGED ->
+                others(abort) + " had committed a change of " + step.key() + " that was not in "
+                        + abort.who().name() + "'s snapshot";
+            case DANGEROUS ->
+                "it had missed a write of " + others(abort)
+                        + ", and the database had found a chain of two missed writes, which may be part of a cycle";
+            case LOCKED -> "another transaction had locked an object that its commit needed";
+            case TIME_OUT ->
+                step.awaited().isEmpty()
+                        ? "its time-out at " + node(abort) + " had ended"
+                        : "its time-out ended before it "
+                                + (step.key().isEmpty()
+                                        ? "had an answer from " + NodeId.list(step.awaited())
+                                        : "got the lock on " + step.key());
+            case FORGOTTEN -> "a participant no longer had its earlier statements";
+            case MAJORITY -> "a majority had decided so";
+            case GIVEN_UP -> "its client had sent the next transaction";
+        };
+    }
+
+    private static String did(List<Action> actions) {
+        Action first = actions.get(0);
+        if (first.kind() == Action.Kind.LOOKED) {
+            return "searched for " + first.key() + " and found "
+                    + (actions.size() == 1
+                            ? "nothing"
+                            : values(actions.subList(1, actions.size())));
+        }
+        return Enumerations.all(actions.stream()
+                .map(one -> one.kind() == Action.Kind.APPEND
+                        ? "appended " + one.value().text() + " to " + one.key()
+                        : one.kind().verb() + " " + one.assignment().text())
+                .toList());
+    }
+
+    private static String values(List<Action> actions) {
+        return Enumerations.first(
+                3, actions.stream().map(one -> one.assignment().text()).toList());
+    }
+
+    /** {@code T1's write x=1}. */
+    static String write(Took statement) {
+        Action write = statement.entry().write().orElseThrow();
+        return statement.who().name()
+                + (write.kind() == Action.Kind.APPEND
+                        ? "'s append of " + write.value().text() + " to " + write.key()
+                        : "'s write " + write.assignment().text());
+    }
+
+    private static String others(Took took) {
+        return took.others().isEmpty()
+                ? "another transaction"
+                : Enumerations.all(took.others().stream()
+                        .map(other -> other.equals(took.who())
+                                ? "an earlier attempt of " + other.name()
+                                : other.name())
+                        .distinct()
+                        .toList());
+    }
+
+    /** {@code T1 (ann)}. */
+    String who(TransactionClaim.OfTransaction claim) {
+        return claim.who().name() + " (" + say.name(claim.operation().client()) + ")";
+    }
+
+    String node(Took took) {
+        return say.name(took.entry().node());
+    }
+}

@@ -1,0 +1,127 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.story.ClockStory;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.story.StormStory;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.LogicalTime;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** The sentences for the behaviour of nodes of any protocol. */
+record NodeSentences(Notation say) {
+    String of(NodeClaim claim) {
+        if (claim instanceof NodeClaim.Misordered events) {
+            return "So " + misordered(events) + ": " + why(events) + ".";
+        } else if (claim instanceof NodeClaim.Loop loop) {
+            return Notation.capitalised(loop(loop)) + ".";
+        } else if (claim instanceof NodeClaim.Threw threw) {
+            say.name(threw.exception().node());
+            return threw.exception().sentence();
+        } else if (claim instanceof NodeClaim.Refusal refusal) {
+            return refusal(refusal) + ".";
+        } else if (claim instanceof NodeClaim.Unreached unreached) {
+            return unreached(unreached) + ".";
+        } else if (claim instanceof NodeClaim.SameId same) {
+            return "So " + sameId(same) + ".";
+        } else if (claim instanceof NodeClaim.Lagging lagging) {
+            return "So " + lagging(lagging) + ".";
+        }
+        return traffic((NodeClaim.Traffic) claim) + ".";
+    }
+
+    String misordered(NodeClaim.Misordered events) {
+        String first = say.name(events.first().node());
+        String second = say.name(events.second().node());
+        LogicalTime one = ClockStory.event(events.first()).time();
+        LogicalTime other = ClockStory.event(events.second()).time();
+        return switch (events.relation()) {
+            case SAME_NODE ->
+                "an event of " + first + " had logical time " + one + ", and its next one " + other;
+            case MESSAGE ->
+                "a message left " + first + " at logical time " + one + ", and reached " + second
+                        + " at " + other;
+            case CONCURRENT ->
+                first + "'s event at logical time " + one + " seems to precede " + second + "'s at "
+                        + other + ", although no chain of messages links them";
+        };
+    }
+
+    String why(NodeClaim.Misordered events) {
+        String node = say.name(events.second().node());
+        Fact.Event second = ClockStory.event(events.second());
+        return switch (events.relation()) {
+            case SAME_NODE ->
+                !second.time().equals(ClockStory.event(events.first()).time())
+                        ? "the logical clock of " + node + " went back"
+                        : node + " did not advance its clock for "
+                                + switch (second.kind()) {
+                                    case WORKS -> "a step of its own";
+                                    case SENDS -> "sending";
+                                    case RECEIVES -> "receiving";
+                                };
+            case MESSAGE -> node + " did not advance its clock beyond the time of the message";
+            case CONCURRENT ->
+                second.time().counts().size() == 1
+                        ? "a clock with a single counter cannot show that events are concurrent"
+                        : node + "'s vector covers an event of which it had not heard";
+        };
+    }
+
+    String loop(NodeClaim.Loop loop) {
+        List<Input> inputs = loop.inputs();
+        return inputs.subList(0, inputs.size() - 1).stream()
+                        .map(this::input)
+                        .collect(Collectors.joining(" led to "))
+                + (inputs.size() > 2 ? ", which" : "") + " led to "
+                + input(inputs.get(inputs.size() - 1)) + " again, "
+                + (loop.atNanos() == inputs.get(0).atNanos()
+                        ? "in the same instant"
+                        : SimTime.span(loop.atNanos() - inputs.get(0).atNanos()) + " later");
+    }
+
+    private String input(Input input) {
+        return (input instanceof Delivered ? "the message " : "the timer ") + StormStory.type(input)
+                + " at " + say.name(input.process());
+    }
+
+    String refusal(NodeClaim.Refusal refusal) {
+        Reason reason = refusal.reason();
+        return say.name(reason.node()) + " refused " + say.name(reason.party()) + " ("
+                + reason.why() + ")";
+    }
+
+    String unreached(NodeClaim.Unreached unreached) {
+        return server(unreached.operation()) + " had heard from no other node since "
+                + say.own(unreached.earlier()) + " went to " + server(unreached.earlier());
+    }
+
+    String sameId(NodeClaim.SameId same) {
+        return "the id " + Value.brief(same.operation().value()) + " was given twice";
+    }
+
+    String server(Operation operation) {
+        return say.name(Objects.requireNonNull(operation.servedBy()));
+    }
+
+    String lagging(NodeClaim.Lagging lagging) {
+        return say.name(lagging.node()) + " had still not applied entry " + lagging.entry()
+                + " when the run ended, " + SimTime.length(lagging.atNanos() - lagging.sinceNanos())
+                + " after the first node";
+    }
+
+    String traffic(NodeClaim.Traffic traffic) {
+        return Digits.grouped(traffic.count()) + " of all " + Digits.grouped(traffic.total())
+                + " messages were of the type " + traffic.type();
+    }
+}

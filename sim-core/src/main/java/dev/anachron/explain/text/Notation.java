@@ -1,0 +1,141 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.Change;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Digits;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Events;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** How the sentences of one story name parties, entries, answers and faults. */
+final class Notation {
+    /** Longer lists of parties are told by their ends. */
+    private static final int NAMES_AT_MOST = 8;
+
+    private final String era;
+    private final Set<NodeId> named = new LinkedHashSet<>();
+    private boolean entryExplained;
+
+    Notation(Dossier run) {
+        Events events = run.trace().events();
+        this.era = !events.hasNoted(Fact.Role.class) && events.hasNoted(Fact.Accepted.class)
+                ? "ballot"
+                : Roles.era(run.trace());
+    }
+
+    void beginSentence() {
+        named.clear();
+    }
+
+    /** The parties that the present sentence has named. */
+    List<NodeId> named() {
+        return List.copyOf(named);
+    }
+
+    String name(NodeId party) {
+        named.add(party);
+        return party.name();
+    }
+
+    /** {@code n1, n2 and n3}. */
+    String names(List<NodeId> parties) {
+        named.addAll(parties);
+        return parties.size() <= NAMES_AT_MOST
+                ? NodeId.list(parties)
+                : parties.get(0) + " and " + (parties.size() - 1) + " others";
+    }
+
+    /** The protocol's word for an epoch. */
+    String era() {
+        return era;
+    }
+
+    /** {@code entry 9@1}, the first time with its meaning. */
+    String entry(Version entry) {
+        String meaning = meaning(entry);
+        return "entry " + entry + (meaning.isEmpty() ? "" : " (" + meaning + ")");
+    }
+
+    /** Empty after the first time. */
+    String meaning(Version entry) {
+        if (entryExplained || entry.epoch() == 0) {
+            return "";
+        }
+        entryExplained = true;
+        return "the " + ordinal(entry.position()) + " entry, made in " + era + " " + entry.epoch();
+    }
+
+    /** {@code write x=2}, or its entry if no client asked for it. */
+    String change(Change change) {
+        Command command = change.command();
+        return command == null ? entry(change.version()) : command.text();
+    }
+
+    /** {@code c1's write x=2}. */
+    String own(Operation operation) {
+        return name(operation.client()) + "'s " + operation.command().text();
+    }
+
+    String own(Change change) {
+        Operation operation = change.operation();
+        return operation == null ? change(change) : own(operation);
+    }
+
+    /** {@code x = 7}; of a long answer only the item that matters: {@code cart (244 items) without 22503}. */
+    static String answer(Operation read, @Nullable Value item) {
+        String key = read.command().key();
+        List<Value> items = Value.items(read.value());
+        return items.size() <= Value.FEW_ITEMS || item == null
+                ? key + " = " + Value.brief(read.value())
+                : key + " (" + items.size() + " items)"
+                        + (items.contains(item) ? " with " : " without ") + item.text();
+    }
+
+    /** {@code the partition at 2.000 s}. */
+    static String faultAt(FaultChanged strike) {
+        return "the " + strike.description().type().noun() + " at "
+                + SimTime.moment(strike.atNanos());
+    }
+
+    /** The content of an entry: the command of a client, or else its own description. */
+    static String content(Fact.Apply apply) {
+        Command command = apply.command();
+        return command == null ? apply.content().text() : command.text();
+    }
+
+    /** {@code once}, {@code twice}, {@code 3 times}. */
+    static String times(long count) {
+        return count == 1 ? "once" : count == 2 ? "twice" : Digits.grouped(count) + " times";
+    }
+
+    static String were(long count) {
+        return count == 1 ? " was" : " were";
+    }
+
+    static String capitalised(String words) {
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    private static String ordinal(long number) {
+        long tens = number % 100;
+        return number
+                + switch (tens >= 11 && tens <= 13 ? 0 : (int) (number % 10)) {
+                    case 1 -> "st";
+                    case 2 -> "nd";
+                    case 3 -> "rd";
+                    default -> "th";
+                };
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.outage.Obstacles;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Path;
+
+import dev.anachron.base.ClockLine;
+import dev.anachron.base.Shares;
+import dev.anachron.base.SimTime;
+
+import java.util.List;
+
+/** The clauses for what kept a request waiting, or a leader from being heard. */
+record ObstacleSentences(Notation say) {
+
+    /** Without those that repeat another one. */
+    static List<Claim> distinct(List<Claim> obstacles) {
+        boolean split = obstacles.stream().anyMatch(OutageClaim.Sides.class::isInstance);
+        boolean impatient = obstacles.stream().anyMatch(OutageClaim.TimedOut.class::isInstance);
+        List<Path.SlowWork> slow = slowWork(obstacles);
+        return obstacles.stream()
+                .filter(one -> !(one instanceof Path.Messages some
+                        && ((split && Obstacles.isCut(some))
+                                || (impatient && some.end() == Path.End.GIVEN_UP))))
+                .filter(one -> slow.indexOf(one) <= 0)
+                .toList();
+    }
+
+    private static List<Path.SlowWork> slowWork(List<Claim> obstacles) {
+        return obstacles.stream()
+                .filter(Path.SlowWork.class::isInstance)
+                .map(Path.SlowWork.class::cast)
+                .toList();
+    }
+
+    String all(List<Claim> obstacles, int atMost) {
+        List<String> clauses = distinct(obstacles).stream()
+                .limit(atMost)
+                .map(one -> one instanceof Path.SlowWork
+                        ? new PathSentences(say).work(slowWork(obstacles))
+                        : clause(one))
+                .toList();
+        return clauses.size() < 2
+                ? String.join("", clauses)
+                : String.join(", ", clauses.subList(0, clauses.size() - 1)) + ", and "
+                        + clauses.get(clauses.size() - 1);
+    }
+
+    String clause(Claim claim) {
+        if (claim instanceof OutageClaim.Mute mute) {
+            boolean one = mute.nodes().size() == 1;
+            return say.names(mute.nodes())
+                    + (mute.disk()
+                            ? " fell silent with " + (one ? "a faulty disk" : "faulty disks")
+                            : (one ? ", a traitor," : ", as traitors,") + " sent nothing");
+        } else if (claim instanceof OutageClaim.Sides sides) {
+            return "the partition left " + say.name(sides.client()) + " with "
+                    + (2 * sides.reached() <= sides.total() ? "only " : "") + sides.reached()
+                    + " of the " + sides.total() + " nodes"
+                    + (2 * sides.reached() < sides.total()
+                            ? ""
+                            : ", cut off from " + say.names(sides.far()));
+        } else if (claim instanceof OutageClaim.TimerDrift drift) {
+            return (drift.nodes().size() == 1 ? "the clock" : "the clocks") + " and timers of "
+                    + say.names(drift.nodes())
+                    + (drift.driftPpb() == ClockLine.STOPPED
+                            ? " stood still"
+                            : " ran "
+                                    + Shares.percent(
+                                            Math.abs((double) drift.driftPpb()) / SimTime.SECOND)
+                                    + (drift.driftPpb() < 0 ? " too slow" : " too fast"));
+        } else if (claim instanceof OutageClaim.TimedOut timeouts) {
+            return timeouts(timeouts);
+        } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
+            return "the heartbeats of " + say.name(beats.leader()) + " went on, so "
+                    + say.names(beats.followers()) + " did not stand for election";
+        } else if (claim instanceof OutageClaim.RareHeartbeats late) {
+            return "the heartbeats of " + say.name(late.leader()) + " were due only every "
+                    + SimTime.length(late.everyNanos());
+        }
+        return new PathSentences(say).clause((Path) claim);
+    }
+
+    private String timeouts(OutageClaim.TimedOut timeouts) {
+        String shortest = SimTime.length(timeouts.shortestNanos());
+        String longest = SimTime.length(timeouts.longestNanos());
+        String limit = shortest.equals(longest) ? shortest : shortest + " to " + longest;
+        String who = say.names(timeouts.parties());
+        if (timeouts.answerNanos() > timeouts.longestNanos()) {
+            return "a round trip of " + SimTime.length(timeouts.answerNanos())
+                    + " was longer than the time-out of " + who + " (" + limit + ")";
+        }
+        return timeouts.count() == timeouts.parties().size()
+                ? who + " timed out only after " + limit
+                : who + " timed out " + Notation.times(timeouts.count()) + ", each time after "
+                        + limit;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.Copy;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+
+/** The sentences about retries, and about the answers that a client counted. */
+record RequestSentences(Notation say) {
+
+    String of(Copy.OfRequest claim) {
+        Operation operation = claim.operation();
+        String client = say.name(operation.client());
+        String command = operation.command().text();
+        if (claim instanceof Copy.Executed executed) {
+            return say.name(executed.node()) + " executed " + say.own(operation)
+                    + (executed.again() ? " again, as if it were a new request." : ".");
+        } else if (claim instanceof Copy.Retried retried) {
+            return client + " had no result yet, and sent " + command + " again, to "
+                    + say.name(retried.node()) + ".";
+        } else if (claim instanceof Copy.GaveUp) {
+            return client + " gave up on " + command + " without knowing its outcome.";
+        } else if (claim instanceof Copy.Believed believed) {
+            return client + " got " + answer(operation, operation.value()) + " from the Byzantine "
+                    + say.names(believed.nodes()) + ", and believed " + replies(believed) + ".";
+        }
+        Copy.Contradicted late = (Copy.Contradicted) claim;
+        return "The honest answer of " + say.names(late.nodes()) + ", "
+                + answer(operation, late.value()) + ", came "
+                + SimTime.length(late.atNanos() - operation.returnedNanos()) + " too late.";
+    }
+
+    static String replies(Copy.Believed believed) {
+        int count = believed.nodes().size();
+        return count == 1
+                ? "a single reply"
+                : "f+1 = " + count + " equal replies, which guards against only f = "
+                        + Counts.of(count - 1L, "liar");
+    }
+
+    private static String answer(Operation operation, Value value) {
+        return (operation.isRead() ? operation.command().key() + " = " : "") + Value.brief(value);
+    }
+}

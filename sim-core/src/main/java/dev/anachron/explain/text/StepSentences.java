@@ -1,0 +1,221 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Step;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+
+/** The sentences for things that happened. */
+record StepSentences(Notation say) {
+    String of(Step step) {
+        if (step instanceof Step.Fault fault) {
+            fault.event().description().parties().forEach(say::name);
+            return fault.event().description().sentence();
+        } else if (step instanceof Step.Processes processes) {
+            return say.names(processes.nodes())
+                    + switch (processes.change()) {
+                        case CRASHED -> " crashed.";
+                        case RESTARTED -> " started again.";
+                        case PAUSED -> " paused.";
+                        case RESUMED -> " went on.";
+                        case REFUSED -> " could not start: the disk has unreadable records.";
+                    };
+        } else if (step instanceof Step.Clock clock) {
+            return clock(clock.clock());
+        } else if (step instanceof Step.Stated stated) {
+            return new FactSentences(say).of(stated.noted()) + ".";
+        } else if (step instanceof Step.Unaware unaware) {
+            return say.name(unaware.own().node()) + " still believed that it led "
+                    + Roles.reign((Fact.Role) unaware.own().fact())
+                    + ", and did not know that " + say.name(unaware.later().node()) + " led "
+                    + Roles.reign((Fact.Role) unaware.later().fact())
+                    + " since " + SimTime.moment(unaware.later().atNanos()) + ".";
+        } else if (step instanceof Step.Disturbed disturbed) {
+            return disturbed(disturbed.message(), disturbed.sentNanos());
+        } else if (step instanceof Step.Outdated old) {
+            return say.name(old.message().to()) + ", in " + Roles.reign(old.own())
+                    + ", acted on an outdated " + old.message().message().type() + " of "
+                    + old.own().era() + " " + old.epoch() + " from "
+                    + say.name(old.message().from()) + ".";
+        } else if (step instanceof Step.Taken taken) {
+            return say.name(taken.noted().node()) + " took " + say.name(taken.client()) + "'s "
+                    + Notation.content((Fact.Apply) taken.noted().fact()) + ".";
+        }
+        return step instanceof Claim.OfOperation one
+                ? ofOperation(step, one.operation())
+                : ofSession(step);
+    }
+
+    private String ofOperation(Step step, Operation operation) {
+        String client = say.name(operation.client());
+        String key = operation.command().key();
+        if (step instanceof Step.Seen seen) {
+            return client
+                    + (found(operation)
+                            ? " read " + Notation.answer(operation, seen.item())
+                            : " found no value of " + key)
+                    + source(seen) + ".";
+        } else if (step instanceof Step.Asked asked) {
+            String began = SimTime.moment(operation.invokedNanos());
+            NodeId server = asked.server();
+            return client + " asked " + (server == null ? "" : say.name(server) + " ") + "for "
+                    + (operation.isRead() ? key : operation.command().text())
+                    + (began.equals(SimTime.moment(asked.atNanos()))
+                            ? ""
+                            : ", in " + (operation.isRead() ? "a read" : "an operation")
+                                    + " that had begun at " + began)
+                    + ".";
+        } else if (step instanceof Step.Answered answered) {
+            return answered(answered, operation);
+        } else if (step instanceof Step.ForeignMarker marker) {
+            return "The read demanded " + marker.demanded() + ", which " + client + " had from its "
+                    + marker.source().command().text()
+                    + ": a place in the log of shard "
+                    + marker.shards().of(marker.source().command().key()).name()
+                    + ", which says nothing about the log of shard "
+                    + marker.shards().of(key).name() + ".";
+        } else if (step instanceof Step.Belated belated) {
+            return say.own(operation) + " had been on its way since "
+                    + SimTime.moment(operation.invokedNanos()) + ", and replaced "
+                    + say.own(belated.newer()) + ", which had begun later, at "
+                    + SimTime.moment(belated.newer().invokedNanos()) + ".";
+        } else if (step instanceof Step.SentUnderLock sent) {
+            Noted lost = sent.lost();
+            return client + " sent its " + operation.command().text()
+                    + (lost == null
+                            ? "."
+                            : ", " + SimTime.length(sent.atNanos() - lost.atNanos())
+                                    + " after it had lost the lock.");
+        } else if (step instanceof Step.TakenLate late) {
+            Noted newer = late.newer();
+            return say.name(late.noted().node())
+                    + " took " + client + "'s write"
+                    + (newer == null
+                            ? ": it had not taken a write with a newer token yet."
+                            : ", although it had already taken "
+                                    + Notation.content((Fact.Apply) newer.fact()) + ".");
+        } else if (step instanceof Step.Completed done) {
+            return done.number() > 0
+                    ? "T" + done.number() + " (" + client + ") committed at "
+                            + say.name(done.server()) + ": " + operation.value().text() + "."
+                    : say.name(done.server()) + " answered " + say.own(operation) + " with "
+                            + Value.brief(operation.value()) + ".";
+        }
+        return client + " was told that " + operation.command().text()
+                + (operation.value().equals(Value.of(false))
+                        ? " had been refused."
+                        : " had been done.");
+    }
+
+    private static boolean found(Operation read) {
+        return !read.value().equals(Value.NIL);
+    }
+
+    private String source(Step.Seen seen) {
+        NodeId server = seen.operation().servedBy();
+        if (server == null || server.equals(seen.operation().client())) {
+            return server == null ? "" : " from its own memory";
+        }
+        return seen.sources().isEmpty() || seen.sources().contains(server)
+                ? " from " + say.name(server)
+                : " through " + say.name(server) + ", which had "
+                        + (found(seen.operation()) ? "it" : "that") + " from "
+                        + say.names(seen.sources());
+    }
+
+    private String answered(Step.Answered answered, Operation operation) {
+        String server = say.name(answered.server());
+        if (!operation.isRead()) {
+            return server + " answered " + operation.command().text() + " → "
+                    + Value.brief(operation.value()) + ".";
+        }
+        String answer = "that " + operation.command().key() + " had no value";
+        if (found(operation)) {
+            String meaning = say.meaning(answered.entry());
+            answer = Notation.answer(operation, answered.item())
+                    + (answered.entry().epoch() == 0
+                            ? ""
+                            : " (entry " + answered.entry()
+                                    + (meaning.isEmpty() ? "" : ": " + meaning) + ")");
+        }
+        Fact.Served served = answered.served();
+        return server + " answered " + answer
+                + (served == null || !served.heard().isEmpty()
+                        ? ""
+                        : (found(operation) ? " from " : ", from ")
+                                + served.how().prose())
+                + ".";
+    }
+
+    private String clock(ClockChanged clock) {
+        long aheadNanos = clock.wall().at(clock.atNanos()) - clock.atNanos();
+        long drift = clock.wall().driftPpb();
+        String error = aheadNanos == 0
+                ? "right"
+                : SimTime.length(Math.abs(aheadNanos)) + (aheadNanos > 0 ? " ahead" : " behind");
+        return "The wall clock of " + say.name(clock.node()) + " was " + error
+                + (drift == 0
+                        ? ""
+                        : (aheadNanos == 0 ? ", but" : " and") + " ran too "
+                                + (drift > 0 ? "fast" : "slow"))
+                + ".";
+    }
+
+    private String disturbed(Delivered message, long sentNanos) {
+        Disturbance disturbance = message.disturbance();
+        Effect effect = disturbance == null ? null : disturbance.effect();
+        String what = say.name(message.to()) + " took up "
+                + (effect == Effect.DUPLICATED ? "a copy of " : "") + say.name(message.from())
+                + "'s " + message.message().type();
+        if (effect == Effect.DUPLICATED || effect == Effect.ALTERED) {
+            return what + (effect == Effect.ALTERED ? ", which had been altered on its way." : ".");
+        }
+        return what + ", which had "
+                + (effect == null
+                        ? "waited"
+                        : effect == Effect.HELD ? "been held back" : "been on its way")
+                + " since " + SimTime.moment(effect == null ? message.arrivedNanos() : sentNanos)
+                + ".";
+    }
+
+    private String ofSession(Step step) {
+        if (step instanceof Step.Woken woken) {
+            List<NodeId> clients = woken.waking().clients().stream().sorted().toList();
+            return say.names(clients)
+                    + (clients.size() == 1
+                            ? " was"
+                            : clients.size() == 2 ? " were both" : " were all")
+                    + " told that " + (woken.waking().children() ? "the nodes in /" : "/")
+                    + woken.waking().path() + " had changed.";
+        } else if (step instanceof Step.Informed informed) {
+            return say.name(informed.server()) + " answered "
+                    + say.name(informed.noted().node()) + " from the state after entry "
+                    + ((Fact.Informed) informed.noted().fact()).at().position() + ".";
+        }
+        Step.Holder holder = (Step.Holder) step;
+        Fact.Lease lease = (Fact.Lease) holder.noted().fact();
+        String office = lease.lock().equals(Command.Acquire.ELECTION) ? " leads" : " has the lock";
+        NodeId other = holder.other();
+        return say.name(lease.client())
+                + (holder.expired()
+                        ? " believes that it" + office + ", although its session is over."
+                        : office
+                                + (other == null
+                                        ? "."
+                                        : ", although the node of " + say.name(other)
+                                                + " is still there."));
+    }
+}

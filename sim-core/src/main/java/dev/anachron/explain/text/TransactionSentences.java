@@ -1,0 +1,334 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.transaction.LostCommitStory;
+import dev.anachron.explain.TransactionClaim;
+import dev.anachron.explain.transaction.TransactionCycle;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.explain.TransactionClaim.AbortCount;
+import dev.anachron.explain.TransactionClaim.Blocked;
+import dev.anachron.explain.TransactionClaim.CommittedTwice;
+import dev.anachron.explain.TransactionClaim.Deadlock;
+import dev.anachron.explain.TransactionClaim.Dependency;
+import dev.anachron.explain.TransactionClaim.DirtyRead;
+import dev.anachron.explain.TransactionClaim.Forgotten;
+import dev.anachron.explain.TransactionClaim.GaveUp;
+import dev.anachron.explain.TransactionClaim.Missed;
+import dev.anachron.explain.TransactionClaim.Named;
+import dev.anachron.explain.TransactionClaim.NoSerialOrder;
+import dev.anachron.explain.TransactionClaim.OwnWait;
+import dev.anachron.explain.TransactionClaim.Reported;
+import dev.anachron.explain.TransactionClaim.Retried;
+import dev.anachron.explain.TransactionClaim.SkewedSnapshot;
+import dev.anachron.explain.TransactionClaim.SplitSnapshot;
+import dev.anachron.explain.TransactionClaim.Took;
+import dev.anachron.explain.TransactionClaim.Unchecked;
+import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.internal.TransactionStep;
+import dev.anachron.spi.internal.TransactionStep.Abandoned;
+import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.CommitWait;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Executed;
+import dev.anachron.spi.internal.TransactionStep.Slept;
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.spi.internal.TransactionStep.Waited;
+import dev.anachron.trace.JournalEntry;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The sentences for each {@link TransactionClaim}, and the clauses that they share with summaries. */
+final class TransactionSentences {
+    private final Notation say;
+    private final JournalSentences steps;
+
+    TransactionSentences(Notation say) {
+        this.say = say;
+        this.steps = new JournalSentences(say);
+    }
+
+    String of(TransactionClaim claim) {
+        if (claim instanceof Took took) {
+            return steps.of(took) + ".";
+        } else if (claim instanceof Reported step) {
+            return steps.who(step) + " "
+                    + ((Fact.Progress) step.noted().fact()).what().text() + ".";
+        } else if (claim instanceof Retried retry) {
+            return steps.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort")
+                    + ".";
+        } else if (claim instanceof GaveUp end) {
+            return say.name(end.operation().client()) + " gave up on "
+                    + end.who().name()
+                    + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts." : ".");
+        } else if (claim instanceof Undelivered lost) {
+            return Notation.capitalised(undelivered(lost)) + ".";
+        }
+        return conclusion(claim) + ".";
+    }
+
+    private String conclusion(TransactionClaim claim) {
+        if (claim instanceof NoSerialOrder order) {
+            return "So the results fit " + noOrder(order) + ": " + dependencies(order);
+        } else if (claim instanceof Missed missed) {
+            return Notation.capitalised(rule(missed));
+        } else if (claim instanceof SkewedSnapshot skew) {
+            return "The snapshot was taken after that commit, but " + clocks(skew);
+        } else if (claim instanceof SplitSnapshot split) {
+            return split(split);
+        } else if (claim instanceof Unchecked passed) {
+            return passed.commit().who().name() + " could commit, since " + validation(passed);
+        } else if (claim instanceof DirtyRead dirty) {
+            return "So " + dirty(dirty)
+                    + ": at read uncommitted, reads ignore the locks of writers";
+        } else if (claim instanceof Forgotten lost) {
+            return "So " + lost(lost) + ": " + forgetting(lost);
+        } else if (claim instanceof CommittedTwice twice) {
+            return "So " + twice.first().who().name() + " was committed twice: "
+                    + repetition(twice);
+        } else if (claim instanceof Deadlock deadlock) {
+            return "So there was a deadlock: " + waits(deadlock)
+                    + (isDistributed(deadlock)
+                            ? ". No node saw the whole cycle, so only a time-out ended it"
+                            : "");
+        } else if (claim instanceof Blocked blocked) {
+            return "So " + blocked(blocked) + ": " + obstacle(blocked);
+        } else if (claim instanceof OwnWait own) {
+            return "So " + waited(own) + ": " + sleep(own);
+        }
+        AbortCount count = (AbortCount) claim;
+        return "The run had " + Counts.grouped(count.total(), "abort") + ", "
+                + (count.alike() == count.total()
+                        ? "each"
+                        : Digits.grouped(count.alike()) + " of them")
+                + switch (((Aborted) count.example().step()).ground()) {
+                    case DEADLOCK -> " to end a deadlock";
+                    case TIME_OUT -> " after a time-out";
+                    default -> " for the same kind of reason";
+                };
+    }
+
+    String undelivered(Undelivered lost) {
+        return "the " + (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " of "
+                + say.name(lost.message().from()) + " did not reach "
+                + say.name(lost.message().to());
+    }
+
+    /** A cycle that needs real time may still be serializable. */
+    static String noOrder(NoSerialOrder order) {
+        return "no serial order"
+                + (order.cycle().stream().anyMatch(edge -> edge.kind() == Dependency.Kind.EARLIER)
+                        ? " that respects real time"
+                        : "");
+    }
+
+    private static String dependencies(NoSerialOrder order) {
+        return clauses(
+                order.cycle().stream().map(TransactionSentences::dependency).toList());
+    }
+
+    private static String dependency(Dependency edge) {
+        String from = edge.from().who().name();
+        String to = edge.to().who().name();
+        return switch (edge.kind()) {
+            case SEEN -> to + " saw " + JournalSentences.write(edge.from());
+            case OVERWRITTEN ->
+                JournalSentences.write(edge.to()) + " took effect after " + from + "'s";
+            case MISSED -> from + " missed " + JournalSentences.write(edge.to());
+            case EARLIER -> to + " began after " + from + " had ended";
+        };
+    }
+
+    private static String clauses(List<String> all) {
+        return String.join(", ", all.subList(0, all.size() - 1)) + ", and "
+                + all.get(all.size() - 1);
+    }
+
+    /** Why a read did not see or keep out a write. */
+    static String rule(Missed missed) {
+        String reader = missed.read().who().name();
+        String writer = missed.write().who().name();
+        String key = TransactionCycle.key(missed.write().entry());
+        Took snapshot = missed.snapshot();
+        if (snapshot != null
+                && ((Snapshot) snapshot.step()).source() == Snapshot.Source.PARTICIPANT) {
+            return reader + " read from a snapshot that " + snapshot.entry().node()
+                    + " took by itself, before it had " + writer + "'s commit";
+        } else if (snapshot != null) {
+            return reader + " read from a snapshot "
+                    + (snapshot.entry().isBefore(missed.commit().entry())
+                            ? "taken before " + writer + " committed"
+                            : "with an earlier timestamp than " + writer + "'s commit");
+        }
+        String meanwhile =
+                ", so " + writer + " could write " + key + " before " + reader + " ended";
+        return switch (((Executed) missed.read().step()).guard()) {
+            case SHORT_LOCK -> reader + " released its read lock right after the read" + meanwhile;
+            case FOUND_LOCKS ->
+                "at repeatable read a search locks only the objects that it finds" + meanwhile;
+            case READ_UNCOMMITTED -> "at read uncommitted a read takes no lock" + meanwhile;
+            default ->
+                "at read committed a read takes no lock"
+                        + (missed.commit().entry().isBefore(missed.read().entry())
+                                ? ", so it did not wait for " + writer + "'s commit to reach "
+                                        + missed.read().entry().node()
+                                : meanwhile);
+        };
+    }
+
+    String clocks(SkewedSnapshot skew) {
+        List<String> errors = new ArrayList<>();
+        if (skew.behindNanos() > 0) {
+            errors.add(steps.node(skew.snapshot()) + " stamped the snapshot by a clock that was "
+                    + SimTime.length(skew.behindNanos()) + " behind");
+        }
+        if (skew.aheadNanos() > 0) {
+            errors.add(steps.node(skew.commit()) + " stamped the commit by a clock that was "
+                    + SimTime.length(skew.aheadNanos()) + " ahead");
+        }
+        if (errors.size() == 2) {
+            errors = List.of("the clock of " + steps.node(skew.snapshot())
+                    + ", which stamped the snapshot, was "
+                    + SimTime.length(skew.behindNanos() + skew.aheadNanos()) + " behind that of "
+                    + steps.node(skew.commit()));
+        }
+        return (errors.isEmpty() ? "the timestamps came from uncertain clocks" : errors.get(0))
+                + (skew.waited()
+                        ? ", and the commit wait did not cover that"
+                        : ", and there was no commit wait");
+    }
+
+    String split(SplitSnapshot split) {
+        return split.first().who().name() + " had no common snapshot: " + steps.node(split.second())
+                + " took its part "
+                + SimTime.length(split.second().atNanos() - split.first().atNanos())
+                + " later than " + steps.node(split.first());
+    }
+
+    static String validation(Unchecked passed) {
+        return switch (((Committed) passed.commit().step()).validation()) {
+            case WRITES ->
+                "snapshot isolation checks only whether two transactions wrote the same object";
+            case RUNNING_READERS ->
+                "the check for conflicts left out the reads of committed transactions";
+            default -> "the database did not check for changes since the snapshot";
+        };
+    }
+
+    String dirty(DirtyRead dirty) {
+        return steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
+                + (dirty.replaced()
+                        ? ", which " + dirty.write().who().name()
+                                + " changed again before its commit"
+                        : ", from an attempt that never committed");
+    }
+
+    static String lost(Forgotten lost) {
+        return JournalSentences.write(lost.write()) + " was lost after the commit"
+                + (lost.partly() ? ", while another of its writes took effect" : "");
+    }
+
+    String forgetting(Forgotten lost) {
+        JournalEntry entry = lost.step().entry();
+        String node = steps.node(lost.step());
+        String what = entry.is(Voted.class)
+                ? "its vote"
+                : entry.is(Applied.class) ? "the commit" : "its decision to commit";
+        if (!LostCommitStory.isLogged(entry)) {
+            return (entry.is(Voted.class) ? "the participant " : "the coordinator ") + node
+                    + " had not logged " + what + ", and forgot it";
+        }
+        return lost.unflushed()
+                ? node + " lost power before it had flushed " + what + " to its disk"
+                : node + " had logged " + what + ", but that record did not survive";
+    }
+
+    String repetition(CommittedTwice twice) {
+        return steps.node(twice.second())
+                + (LostCommitStory.isLogged(twice.first().entry())
+                                || !twice.first()
+                                        .entry()
+                                        .node()
+                                        .equals(twice.second().entry().node())
+                        ? " did not know of the first commit, and ran the request again"
+                        : " had not logged its first decision, and ran the request again");
+    }
+
+    static String waits(Deadlock deadlock) {
+        List<Took> waits = deadlock.waits();
+        return clauses(IntStream.range(0, waits.size())
+                .mapToObj(i -> {
+                    Took wait = waits.get(i);
+                    Waited step = (Waited) wait.step();
+                    Named next = waits.get((i + 1) % waits.size()).who();
+                    return wait.who().name()
+                            + (step.held() && wait.others().contains(next)
+                                    ? " waited for " + next.name() + "'s lock on "
+                                    : " waited behind " + next.name() + " for ")
+                            + step.target();
+                })
+                .toList());
+    }
+
+    static boolean isDistributed(Deadlock deadlock) {
+        return deadlock.waits().stream()
+                        .map(wait -> wait.entry().node())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    String blocked(Blocked blocked) {
+        return say.name(blocked.first().operation().client()) + " was blocked for "
+                + SimTime.length(blocked.untilNanos() - blocked.first().atNanos())
+                + (blocked.attempts() > 1 ? ", over " + blocked.attempts() + " attempts," : "")
+                + " by the locks of " + steps.who(blocked.holder());
+    }
+
+    /** Why the holder of a lock did not end. */
+    String obstacle(Blocked blocked) {
+        TransactionStep step = blocked.holder().step();
+        String holder = blocked.holder().who().name();
+        ProcessChanged stop = blocked.stop();
+        String state = stop == null
+                ? ""
+                : stop.change() == ProcessChanged.Change.PAUSED ? " was paused" : " had crashed";
+        if (step instanceof Voted) {
+            return steps.node(blocked.holder()) + " had voted to commit " + holder
+                    + " and could not unlock without the decision"
+                    + (stop == null
+                            ? ""
+                            : ", but the coordinator " + say.name(stop.node()) + state);
+        } else if (step instanceof Abandoned given) {
+            return steps.node(blocked.holder()) + " kept them while it heard nothing more about "
+                    + holder + " from the coordinator " + given.coordinator()
+                    + (stop == null ? "" : ", which" + state);
+        } else if (step instanceof Slept sleep) {
+            return holder + " kept them during its own wait of " + SimTime.length(sleep.nanos());
+        } else if (step instanceof CommitWait wait) {
+            return holder + " kept them during its commit wait of " + SimTime.length(wait.nanos());
+        } else if (step instanceof Waited wait) {
+            return holder + " kept them while it waited for the lock on " + wait.target();
+        }
+        return holder + " had locked " + ((Waited) blocked.first().step()).target()
+                + " first, and a transaction keeps its locks until it ends";
+    }
+
+    String waited(OwnWait own) {
+        return say.name(own.sleep().operation().client()) + " waited "
+                + SimTime.length(own.waitedNanos()) + " for "
+                + own.sleep().who().name();
+    }
+
+    static String sleep(OwnWait own) {
+        return "one of its own statements is a wait of "
+                + SimTime.length(((Slept) own.sleep().step()).nanos());
+    }
+}

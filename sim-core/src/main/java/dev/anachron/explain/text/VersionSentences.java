@@ -1,0 +1,100 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.HeldVersion;
+import dev.anachron.explain.Stamp;
+
+import dev.anachron.base.NodeId;
+
+import java.util.List;
+
+/** The sentences about versions and quorums. */
+record VersionSentences(Notation say) {
+
+    String of(Copy.OfVersions claim) {
+        if (claim instanceof Copy.Stamped stamped) {
+            return stamped(stamped.stamp());
+        } else if (claim instanceof Copy.Outnumbered lost) {
+            return outnumbered(lost, lost.winner(), lost.loser());
+        } else if (claim instanceof Copy.KeptLast kept) {
+            return say.name(kept.node()) + " got " + write(kept.last()) + " after "
+                    + write(kept.first()) + ", and kept the one that came last.";
+        } else if (claim instanceof Copy.Confirmed confirmed) {
+            return confirmed(confirmed);
+        } else if (claim instanceof Copy.Heard heard) {
+            return heard(heard);
+        }
+        Copy.HintDiscarded discarded = (Copy.HintDiscarded) claim;
+        return say.name(discarded.node()) + " discarded its hint of "
+                + discarded.write().command().text() + " before any replica had stored it.";
+    }
+
+    /** {@code ann's write x=1}. */
+    String write(Stamp stamp) {
+        return say.name(stamp.client()) + "'s " + stamp.command().text();
+    }
+
+    static String noun(Stamp stamp) {
+        return stamp.isTime() ? "timestamp" : "version number";
+    }
+
+    private String stamped(Stamp stamp) {
+        return say.name(stamp.node()) + " gave " + write(stamp) + " the " + noun(stamp) + " "
+                + stamp.text(stamp)
+                + (!stamp.byClock()
+                        ? "."
+                        : " by its clock"
+                                + (stamp.errorNanos() == 0
+                                        ? "."
+                                        : ", which was " + stamp.error() + "."));
+    }
+
+    private String outnumbered(Copy.Outnumbered lost, Stamp winner, Stamp loser) {
+        return (lost.nodes().isEmpty()
+                        ? write(winner) + " won over "
+                        : say.names(lost.nodes()) + " kept " + write(winner) + ", not ")
+                + write(loser)
+                + (winner.version().position() == loser.version().position()
+                        ? ": both had the " + noun(winner) + " " + winner.text(winner)
+                        : ": its " + noun(winner) + " " + winner.text(loser) + " is greater than "
+                                + loser.text(winner))
+                + ".";
+    }
+
+    private String confirmed(Copy.Confirmed confirmed) {
+        String begin = say.name(confirmed.node()) + " acknowledged "
+                + confirmed.write().command().text();
+        String hints = confirmed.hints().isEmpty()
+                ? "."
+                : "; " + say.names(confirmed.hints()) + " kept it only as a hint for another node.";
+        return begin
+                + (confirmed.replicas().equals(List.of(confirmed.node()))
+                        ? " before any other node had confirmed it"
+                        : " when " + say.names(confirmed.replicas()) + " had confirmed it")
+                + hints;
+    }
+
+    private String heard(Copy.Heard heard) {
+        List<NodeId> asked = HeldVersion.nodes(heard.replicas());
+        List<NodeId> with = HeldVersion.currentNodes(heard.replicas());
+        String node = say.name(heard.node());
+        String change = say.change(heard.change());
+        boolean newer = heard.replicas().stream()
+                .anyMatch(held ->
+                        held.current() && !held.version().equals(heard.change().version()));
+        String end = change + (newer ? " or a later version." : ".");
+        if (asked.size() == 1) {
+            return node
+                    + (asked.contains(heard.node())
+                            ? " looked only at its own copy"
+                            : " had the answer of " + say.names(asked))
+                    + (with.isEmpty() ? ", which did not have " : ", which had ")
+                    + end;
+        }
+        return node + " had the answers of " + say.names(asked) + ": "
+                + (!with.isEmpty()
+                        ? say.names(with)
+                        : asked.size() == 2 ? "neither" : "none of them")
+                + " had " + end;
+    }
+}

@@ -1,0 +1,128 @@
+package dev.anachron.explain.transaction;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.explain.TransactionClaim.AbortCount;
+import dev.anachron.explain.TransactionClaim.Deadlock;
+import dev.anachron.spi.internal.TransactionStep.Abandoned;
+import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.spi.internal.TransactionStep.Compared;
+import dev.anachron.spi.internal.TransactionStep.Executed;
+import dev.anachron.spi.internal.TransactionStep.Ground;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.Slept;
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+import dev.anachron.spi.internal.TransactionStep.Victim;
+import dev.anachron.spi.internal.TransactionStep.Waited;
+import dev.anachron.trace.JournalEntry;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The story of an abort: the deadlock, conflict or time-out behind it, and the retry. */
+final class AbortStory {
+    private final TransactionSteps steps;
+    private final LockWaits locks;
+
+    AbortStory(TransactionSteps steps) {
+        this.steps = steps;
+        this.locks = new LockWaits(steps.index, steps.run);
+    }
+
+    /** Tells the first abort with the commonest ground; false if there is none. */
+    boolean tellCommonest() {
+        List<JournalEntry> aborts = steps.run.trace().journal().stream()
+                .filter(entry -> entry.is(Aborted.class) && ground(entry) != Ground.GIVEN_UP)
+                .toList();
+        if (aborts.isEmpty()) {
+            return false;
+        }
+        List<JournalEntry> alike = Collections.max(
+                aborts.stream()
+                        .collect(Collectors.groupingBy(
+                                AbortStory::ground, LinkedHashMap::new, Collectors.toList()))
+                        .values(),
+                Comparator.comparingInt(List::size));
+        tell(steps.index.attempt(alike.get(0)));
+        steps.lastsUntil(alike.get(0).atNanos());
+        if (aborts.size() > 1 && steps.index.covers(SimTime.NEVER)) {
+            steps.conclude(at ->
+                    new AbortCount(at, steps.took(alike.get(0)), alike.size(), aborts.size()));
+        }
+        return true;
+    }
+
+    private static Ground ground(JournalEntry abort) {
+        return ((Aborted) abort.step()).ground();
+    }
+
+    /** Whether other transactions caused its abort, and no node. */
+    boolean isConflict(TransactionAttempt attempt) {
+        return attempt.abort().stream().flatMap(steps.index::others).findAny().isPresent()
+                || !locks.deadlock(attempt).isEmpty();
+    }
+
+    void tell(TransactionAttempt attempt) {
+        JournalEntry end = attempt.first(Victim.class).or(attempt::abort).orElseThrow();
+        List<JournalEntry> deadlock = locks.deadlock(attempt);
+        steps.tell(end);
+        steps.tellEnd(attempt.operation);
+        if (!deadlock.isEmpty()) {
+            tellDeadlock(deadlock, end);
+        } else if (attempt.all(Waited.class)
+                        .anyMatch(wait -> locks.end(wait).equals(Optional.of(end)))
+                && steps.index.others(end).findAny().isEmpty()) {
+            BlockingStory blocking = new BlockingStory(steps);
+            attempt.all(Waited.class).forEach(steps::tell);
+            blocking.longest(steps.index.attempts(attempt.operation)).ifPresent(blocking::tell);
+            return;
+        } else {
+            steps.index
+                    .others(end)
+                    .forEach(other -> tellConflict(attempt, other, ((Aborted) end.step()).key()));
+            attempt.all(Abandoned.class).filter(entry -> entry.isBefore(end)).forEach(steps::tell);
+            steps.offer(statements(attempt).filter(entry -> entry.isBefore(end)));
+            steps.offer(attempt.entries.stream()
+                    .filter(entry -> entry.isBefore(end)
+                            && (entry.is(Slept.class)
+                                    || entry.is(Waited.class)
+                                    || entry.is(Prepared.class))));
+        }
+        steps.offer(steps.committed(attempt.operation).stream().flatMap(AbortStory::statements));
+    }
+
+    private void tellDeadlock(List<JournalEntry> waits, JournalEntry end) {
+        for (int i = 0; i < waits.size(); i++) {
+            JournalEntry wait = waits.get(i);
+            TransactionAttempt next = steps.index.attempt(waits.get((i + 1) % waits.size()));
+            steps.tell(wait);
+            locks.taking(next, wait).ifPresent(steps::tell);
+            locks.end(wait).ifPresent(steps::tell);
+            next.commit().or(() -> next.first(Victim.class)).or(next::abort).ifPresent(steps::tell);
+        }
+        steps.conclude(
+                at -> new Deadlock(at, waits.stream().map(steps::took).toList(), steps.took(end)));
+    }
+
+    private void tellConflict(TransactionAttempt loser, TransactionAttempt winner, String key) {
+        loser.first(Snapshot.class).ifPresent(steps::tell);
+        winner.commit().ifPresent(steps::tell);
+        winner.lastWrite(key).ifPresent(steps::tell);
+        loser.lastWrite(key).ifPresent(steps::tell);
+        TransactionCycle.missed(loser, winner)
+                .ifPresent(edge -> Stream.of(edge.from(), edge.to()).forEach(steps::tell));
+        loser.writes()
+                .map(TransactionCycle::key)
+                .forEach(written -> steps.offer(winner.entries.stream()
+                        .filter(entry -> entry.read(written).isPresent())));
+    }
+
+    static Stream<JournalEntry> statements(TransactionAttempt attempt) {
+        return attempt.entries.stream()
+                .filter(entry -> entry.is(Executed.class) || entry.is(Compared.class));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.anachron.explain.transaction;
+
+import dev.anachron.base.Action;
+import dev.anachron.base.Shards;
+import dev.anachron.explain.TransactionClaim.CommittedTwice;
+import dev.anachron.explain.TransactionClaim.Forgotten;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.FinalState;
+import dev.anachron.spi.internal.TransactionStep.AbortChosen;
+import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
+import dev.anachron.spi.internal.TransactionStep.CommitWait;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Decision;
+import dev.anachron.spi.internal.TransactionStep.Inquired;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
+import dev.anachron.spi.internal.TransactionStep.RolledBack;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.JournalEntry;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The story of a commit that a node forgot, so that it took effect in part, not at all, or twice. */
+public record LostCommitStory(TransactionSteps steps) {
+    /**
+     * Tells the first such commit; false if there is none.
+     *
+     * @param witnesses those whose statements may show the damage
+     */
+    boolean tell(List<TransactionAttempt> suspects, List<TransactionAttempt> witnesses) {
+        for (TransactionAttempt suspect : suspects) {
+            if (tellLoss(suspect) || tellRepetition(suspect.operation)) {
+                List<String> keys = suspect.writes().map(TransactionCycle::key).toList();
+                steps.offer(witnesses.stream()
+                        .filter(one -> !one.equals(suspect))
+                        .flatMap(one -> one.entries.stream())
+                        .filter(entry -> entry.actions().stream()
+                                .anyMatch(action -> keys.contains(action.key()))));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether some of its writes remain, and others do not. */
+    boolean isPartial(TransactionAttempt attempt) {
+        return attempt.writes().anyMatch(this::isGone) && !attempt.writes().allMatch(this::isGone);
+    }
+
+    private boolean isGone(JournalEntry statement) {
+        Action write = statement.write().orElseThrow();
+        FinalState state = steps.run.trace().aftermath().finalState();
+        return state != null
+                && !(state.objects().containsKey(write.key())
+                        && state.objects().get(write.key()).writers().contains(write.writer()));
+    }
+
+    private boolean tellLoss(TransactionAttempt attempt) {
+        JournalEntry write = attempt.writes().filter(this::isGone).findFirst().orElse(null);
+        JournalEntry step = write == null ? null : forgotten(attempt, write).orElse(null);
+        if (write == null || step == null) {
+            return false;
+        }
+        steps.tell(write);
+        steps.tell(step);
+        attempt.commit().ifPresent(steps::tell);
+        if (!step.is(Applied.class)) {
+            tellCommit(attempt, steps);
+        }
+        steps.offer(attempt.writes());
+        steps.offer(attempt.all(Applied.class));
+        List<Span<ProcessChanged>> crashes =
+                steps.run.timeline().crashes(step.node(), step.atNanos()).toList();
+        Optional<Span<ProcessChanged>> powerCut = crashes.stream()
+                .filter(crash -> isLogged(step) && isPowerCut(crash.began()))
+                .findFirst();
+        powerCut.or(() -> crashes.stream().findFirst())
+                .ifPresent(crash -> steps.lastsUntil(
+                        crash.ended() == null ? crash.fromNanos() : crash.toNanos()));
+        steps.lastsUntil(steps.story.enoughNanos());
+        boolean unflushed = powerCut.isPresent()
+                && !steps.run.trace().shards().divided()
+                && steps.run.timeline().faults().stream()
+                        .noneMatch(strike -> strike.began().description().type() == FaultType.DISK);
+        steps.conclude(at -> new Forgotten(
+                at, steps.took(write), steps.took(step), unflushed, isPartial(attempt)));
+        return true;
+    }
+
+    /** The last step of the commit that should have kept the write. */
+    private Optional<JournalEntry> forgotten(TransactionAttempt attempt, JournalEntry write) {
+        Optional<JournalEntry> applied = attempt.all(Applied.class)
+                .filter(entry -> ((Applied) entry.step())
+                        .writes().stream()
+                                .anyMatch(one -> one.key().equals(TransactionCycle.key(write))))
+                .findFirst();
+        Optional<JournalEntry> decision = attempt.first(Committed.class);
+        Optional<JournalEntry> vote = attempt.all(Voted.class)
+                .filter(entry -> entry.node().equals(write.node()))
+                .findFirst();
+        if (applied.isPresent() || attempt.first(RolledBack.class).isPresent()) {
+            return applied.or(() -> decision);
+        }
+        List<JournalEntry> possible = Stream.concat(vote.stream(), decision.stream())
+                .filter(entry -> !isLogged(entry)
+                        || steps.run
+                                .timeline()
+                                .crashes(entry.node(), entry.atNanos())
+                                .anyMatch(crash -> isPowerCut(crash.began())))
+                .toList();
+        return attempt.first(CommitIgnored.class).isPresent()
+                        && attempt.first(PresumedAbort.class).isEmpty()
+                ? vote
+                : possible.size() == 1 ? Optional.of(possible.get(0)) : Optional.empty();
+    }
+
+    public static boolean isLogged(JournalEntry entry) {
+        return entry.step() instanceof Voted vote
+                ? vote.logged()
+                : !(entry.step() instanceof Committed commit
+                        && commit.decision() == Decision.MEMORY);
+    }
+
+    private boolean isPowerCut(ProcessChanged crash) {
+        FaultChanged strike = steps.story.strike(crash.fault());
+        return strike != null && strike.description().type() == FaultType.POWER_CUT;
+    }
+
+    private boolean tellRepetition(Operation operation) {
+        List<TransactionAttempt> both = steps.index
+                .attempts(operation)
+                .filter(one -> one.committed() && one.writes().findAny().isPresent())
+                .limit(2)
+                .toList();
+        if (both.size() < 2) {
+            return false;
+        }
+        List<JournalEntry> commits = both.stream()
+                .map(one -> one.commit().orElseThrow())
+                .sorted(Comparator.comparingInt(JournalEntry::index))
+                .toList();
+        commits.forEach(steps::tell);
+        steps.offer(both.stream().flatMap(TransactionAttempt::writes));
+        steps.conclude(at ->
+                new CommittedTwice(at, steps.took(commits.get(0)), steps.took(commits.get(1))));
+        return true;
+    }
+
+    /** Tells both phases of a commit, without repetitions. */
+    static void tellCommit(TransactionAttempt attempt, TransactionSteps steps) {
+        Stream.of(
+                        Prepared.class,
+                        Committed.class,
+                        Aborted.class,
+                        Inquired.class,
+                        PresumedAbort.class,
+                        AbortChosen.class,
+                        CommitWait.class)
+                .forEach(kind -> attempt.first(kind).ifPresent(steps::tell));
+        List<JournalEntry> votes = attempt.all(Voted.class).toList();
+        votes.forEach(steps::tell);
+        attempt.all(Applied.class).forEach(steps::tell);
+        attempt.all(RolledBack.class).forEach(steps::tell);
+        if (attempt.all(Applied.class).count() < votes.size()) {
+            Shards shards = steps.run.trace().shards();
+            Function<JournalEntry, Object> place =
+                    entry -> shards.divided() ? shards.of(entry.node()) : entry.node();
+            attempt.all(CommitIgnored.class)
+                    .filter(entry -> votes.stream().map(place).anyMatch(place.apply(entry)::equals)
+                            && attempt.all(Applied.class)
+                                    .map(place)
+                                    .noneMatch(place.apply(entry)::equals))
+                    .limit(1)
+                    .forEach(steps::tell);
+        }
+    }
+}

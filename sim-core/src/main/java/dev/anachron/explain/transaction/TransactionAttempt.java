@@ -1,0 +1,86 @@
+package dev.anachron.explain.transaction;
+
+import dev.anachron.base.Action;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.internal.TransactionStep;
+import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Executed;
+import dev.anachron.spi.internal.TransactionStep.Ground;
+import dev.anachron.spi.internal.TransactionStep.Guard;
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+import dev.anachron.trace.JournalEntry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The steps of one attempt at a transaction, in order. It is equal only to itself. */
+final class TransactionAttempt {
+    final Operation operation;
+    final List<JournalEntry> entries = new ArrayList<>();
+
+    TransactionAttempt(Operation operation) {
+        this.operation = operation;
+    }
+
+    Stream<JournalEntry> all(Class<? extends TransactionStep> kind) {
+        return entries.stream().filter(entry -> entry.is(kind));
+    }
+
+    Optional<JournalEntry> first(Class<? extends TransactionStep> kind) {
+        return all(kind).findFirst();
+    }
+
+    /** The leader of a shard may crash before it has recorded its decision, which the next one carries out. */
+    Optional<JournalEntry> commit() {
+        return first(Committed.class).or(() -> first(Applied.class));
+    }
+
+    boolean committed() {
+        return commit().isPresent();
+    }
+
+    /** The abort of which its client was told. */
+    Optional<JournalEntry> abort() {
+        return all(Aborted.class)
+                .filter(entry -> ((Aborted) entry.step()).ground() != Ground.GIVEN_UP)
+                .findFirst();
+    }
+
+    Stream<JournalEntry> writes() {
+        return entries.stream().filter(entry -> entry.write().isPresent());
+    }
+
+    Optional<JournalEntry> lastWrite(String key) {
+        return writes().filter(entry -> entry.write().orElseThrow().key().equals(key))
+                .reduce((one, later) -> later);
+    }
+
+    /** The number of its last version of an object; 0 if it made none. */
+    long version(String key) {
+        Stream<Action> told = operation.value() instanceof Value.Actions done && committed()
+                ? done.actions().stream()
+                : Stream.empty();
+        return Stream.concat(
+                        told,
+                        all(Applied.class)
+                                .flatMap(entry -> ((Applied) entry.step()).writes().stream()))
+                .filter(write -> write.kind().writes() && write.key().equals(key))
+                .reduce((one, later) -> later)
+                .map(Action::version)
+                .orElse(0L);
+    }
+
+    /** The snapshot on which a statement worked. */
+    Optional<JournalEntry> snapshot(JournalEntry statement) {
+        return all(Snapshot.class)
+                .filter(entry -> ((Executed) statement.step()).guard() == Guard.SNAPSHOT)
+                .filter(entry -> ((Snapshot) entry.step()).source() != Snapshot.Source.PARTICIPANT
+                        || entry.node().equals(statement.node()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,191 @@
+package dev.anachron.explain.transaction;
+
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.TransactionClaim.GaveUp;
+import dev.anachron.explain.TransactionClaim.Named;
+import dev.anachron.explain.TransactionClaim.Retried;
+import dev.anachron.explain.TransactionClaim.Took;
+import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.trace.JournalEntry;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the steps of a story about transactions. Those that only complete the picture are told if there is room. */
+final class TransactionSteps {
+    private static final int ROOM = 13;
+
+    final Dossier run;
+    final TransactionIndex index;
+    final StoryBuilder story;
+    private final SortedMap<Integer, JournalEntry> told = new TreeMap<>();
+    private final List<List<JournalEntry>> optional = new ArrayList<>();
+    private final Set<Operation> retried = new LinkedHashSet<>();
+    private final List<LongFunction<Claim>> conclusions = new ArrayList<>();
+    private long untilNanos;
+
+    TransactionSteps(Dossier run, Causes causes) {
+        this.run = run;
+        this.index = TransactionIndex.of(run);
+        this.story = new StoryBuilder(run, causes);
+    }
+
+    void tell(JournalEntry entry) {
+        told.put(entry.index(), entry);
+    }
+
+    /** Tells all of these steps or none. Earlier offers go first. */
+    void offer(Stream<JournalEntry> entries) {
+        optional.add(entries.toList());
+    }
+
+    /** Adds a conclusion, given the time of the last step. */
+    void conclude(LongFunction<Claim> conclusion) {
+        conclusions.add(conclusion);
+    }
+
+    /** Faults up to this moment belong to the story, even after its last step. */
+    void lastsUntil(long nanos) {
+        untilNanos = Math.max(untilNanos, nanos);
+    }
+
+    /** Tells how a transaction ended, after all its retries. */
+    void tellEnd(Operation operation) {
+        if (index.covers(operation.returnedNanos())) {
+            retried.add(operation);
+            committed(operation).flatMap(TransactionAttempt::commit).ifPresent(this::tell);
+        }
+    }
+
+    Optional<TransactionAttempt> committed(Operation operation) {
+        return index.attempts(operation).filter(TransactionAttempt::committed).findFirst();
+    }
+
+    Took took(JournalEntry entry) {
+        return new Took(
+                named(index.attempt(entry).operation),
+                entry,
+                index.others(entry).map(other -> named(other.operation)).toList());
+    }
+
+    private Named named(Operation operation) {
+        return new Named(TransactionNumbers.of(run).of(operation.id()), operation);
+    }
+
+    /** The story; empty if no step was told. */
+    List<Claim> end() {
+        for (List<JournalEntry> more : optional) {
+            if (told.size()
+                            + more.stream()
+                                    .filter(entry -> !told.containsKey(entry.index()))
+                                    .count()
+                    <= ROOM) {
+                more.forEach(this::tell);
+            }
+        }
+        if (told.isEmpty()) {
+            return List.of();
+        }
+        List<Took> steps = told.values().stream().map(this::took).toList();
+        retried.forEach(this::addRetry);
+        steps.forEach(story::add);
+        if (!run.timeline().faults().isEmpty()) {
+            followMessages(steps);
+        }
+        long sinceNanos = steps.stream()
+                .mapToLong(step -> step.operation().invokedNanos())
+                .min()
+                .orElseThrow();
+        List<Claim> all =
+                new ArrayList<>(story.end(sinceNanos, story.latestNanos(untilNanos), null));
+        all.sort(Comparator.comparingLong(Claim::atNanos)
+                .thenComparing(claim -> !isLastBeforeStop(claim)));
+        long endNanos = Math.max(untilNanos, all.get(all.size() - 1).atNanos());
+        conclusions.forEach(conclusion -> all.add(conclusion.apply(endNanos)));
+        return all;
+    }
+
+    /** A fault may strike on the cue of a step, in the same instant. */
+    private boolean isLastBeforeStop(Claim claim) {
+        return claim instanceof Took took
+                && run.timeline()
+                        .crashes(took.entry().node(), 0)
+                        .anyMatch(crash -> crash.fromNanos() == took.atNanos());
+    }
+
+    private void addRetry(Operation operation) {
+        Optional<TransactionAttempt> last = committed(operation);
+        long atNanos =
+                last.map(one -> one.entries.get(0).atNanos()).orElse(operation.returnedNanos());
+        long aborts = index.attempts(operation)
+                .flatMap(one -> one.abort().stream())
+                .filter(abort -> abort.atNanos() <= atNanos)
+                .count();
+        if (last.isPresent() && aborts > 0) {
+            story.add(new Retried(atNanos, named(operation), aborts));
+        } else if (last.isEmpty() && !operation.ok() && atNanos != SimTime.NEVER) {
+            story.add(new GaveUp(atNanos, named(operation), aborts));
+        }
+    }
+
+    /** Finds the late messages behind the steps, and the votes and decisions that were lost. */
+    private void followMessages(List<Took> steps) {
+        Set<Integer> causes = steps.stream()
+                .map(step -> step.entry().cause())
+                .filter(cause -> cause != TraceEvent.NO_INPUT)
+                .collect(Collectors.toCollection(TreeSet::new));
+        Set<Integer> followed = new TreeSet<>();
+        Map<Long, Took> underWay = new TreeMap<>();
+        long lastNanos = story.latestNanos(untilNanos);
+        for (TraceEvent event : run.trace().events()) {
+            if (event.atNanos() > lastNanos) {
+                break;
+            }
+            if (event instanceof Dropped lost && underWay.containsKey(lost.id())) {
+                story.add(new Undelivered(underWay.remove(lost.id()), lost));
+            } else if (causes.contains(event.cause())) {
+                if (followed.add(event.cause())) {
+                    story.goBackFrom(event);
+                }
+                if (event instanceof Sent sent) {
+                    steps.stream()
+                            .filter(step -> carries(sent, step.entry()))
+                            .forEach(step -> underWay.put(sent.id(), step));
+                }
+            }
+        }
+    }
+
+    private boolean carries(Sent sent, JournalEntry entry) {
+        return sent.cause() == entry.cause()
+                && (entry.is(Voted.class) || entry.is(Committed.class))
+                && index.attempt(entry)
+                        .all(entry.is(Voted.class) ? Prepared.class : Voted.class)
+                        .anyMatch(other ->
+                                other.node().equals(sent.to()) && told.containsKey(other.index()));
+    }
+}

@@ -1,0 +1,271 @@
+package dev.anachron.explain.transaction;
+
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.evidence.Proofs;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.MissingMoney;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.txn.Balances;
+import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.TransactionClaim.OwnWait;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.CommitWait;
+import dev.anachron.spi.internal.TransactionStep.Executed;
+import dev.anachron.spi.internal.TransactionStep.Inquired;
+import dev.anachron.spi.internal.TransactionStep.Slept;
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.spi.internal.TransactionStep.Waited;
+import dev.anachron.trace.JournalEntry;
+import dev.anachron.trace.Storm;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the story for a run whose nodes keep a journal of their transactions. */
+public final class TransactionStories {
+    private static final String ABORTS = "aborts";
+    private static final String MONEY = "missing-money";
+
+    /** A run with at most this many transactions can be shown as a whole. */
+    private static final int FEW = 6;
+
+    private TransactionStories() {}
+
+    /** Whether this measure has a story about transactions. */
+    public static boolean explains(String measure, Dossier run) {
+        return (measure.equals(ABORTS) || measure.equals(MONEY))
+                && !of(measure, Verdict.invalid("", List.of()), run, Causes.UNKNOWN)
+                        .isEmpty();
+    }
+
+    /** Empty if a general story is better. */
+    public static List<Claim> of(String subject, Verdict verdict, Dossier run, Causes causes) {
+        if (run.trace().journal().isEmpty()) {
+            return List.of();
+        }
+        TransactionSteps steps = steps(run, causes);
+        if (subject.equals(ABORTS)) {
+            new AbortStory(steps).tellCommonest();
+        } else if (subject.equals(MONEY)) {
+            tellMissingMoney(steps);
+        } else if (Waits.isAbout(subject)) {
+            Waits.longest(subject, run).stream()
+                    .max(Comparator.comparingLong(Waits.Wait::nanos))
+                    .ifPresent(wait -> tellWait(wait, steps));
+        } else if (!subject.equals(Storm.PROMISE) && !Checkers.isOfSteps(subject)) {
+            tellAnomaly(subject, verdict, steps);
+        }
+        return steps.end();
+    }
+
+    /** How the transactions of a short run met, whether or not a promise broke; empty for other runs. */
+    public static List<Claim> ofScript(Dossier run) {
+        if (run.trace().journal().isEmpty() || run.history().operations().size() > FEW) {
+            return List.of();
+        }
+        TransactionSteps steps = steps(run, Causes.UNKNOWN);
+        if (!new AbortStory(steps).tellCommonest()) {
+            BlockingStory blocking = new BlockingStory(steps);
+            blocking.longest(steps.index.all()).ifPresent(blocking::tell);
+            steps.index
+                    .all()
+                    .filter(one -> one.first(Inquired.class).isPresent()
+                            || (run.history().operations().size() == 1
+                                    && one.all(Voted.class).count() > 1))
+                    .limit(1)
+                    .forEach(one -> LostCommitStory.tellCommit(one, steps));
+            steps.offer(steps.index
+                    .all()
+                    .flatMap(one -> Stream.concat(one.all(Executed.class), one.commit().stream())));
+            steps.index
+                    .all()
+                    .forEach(one -> steps.offer(Stream.of(
+                                    one.all(Snapshot.class),
+                                    AbortStory.statements(one),
+                                    one.all(CommitWait.class),
+                                    one.commit().stream())
+                            .flatMap(some -> some)));
+        }
+        return steps.end();
+    }
+
+    /** The transactions of a short run get their numbers at once, so that these do not depend on the first story. */
+    private static TransactionSteps steps(Dossier run, Causes causes) {
+        if (run.history().operations().size() <= FEW) {
+            run.history()
+                    .operations()
+                    .forEach(operation -> TransactionNumbers.of(run).of(operation.id()));
+        }
+        return new TransactionSteps(run, causes);
+    }
+
+    private static void tellAnomaly(String subject, Verdict verdict, TransactionSteps steps) {
+        List<Operation> blamed = Proofs.operations(verdict, steps.run.history());
+        if (blamed.isEmpty()
+                || !blamed.stream().allMatch(one -> steps.index.covers(one.returnedNanos()))) {
+            return;
+        }
+        if (subject.equals(Checkers.DURABILITY.name())) {
+            blamed = blamed.subList(0, 1);
+        } else if (subject.equals(Balances.COVERED)) {
+            blamed = overdrawer(steps).map(List::of).orElse(blamed);
+        }
+        if (!subject.equals(Balances.TOTAL)
+                || !tellHalfCommit(blamed.get(blamed.size() - 1).returnedNanos(), steps)) {
+            new AnomalyStory(steps).tell(blamed);
+        }
+    }
+
+    /** A transfer that is lost as a whole changes no total. */
+    private static boolean tellHalfCommit(long beforeNanos, TransactionSteps steps) {
+        LostCommitStory losses = new LostCommitStory(steps);
+        return steps.run.timeline().stops().stream()
+                        .anyMatch(stop -> stop.fromNanos() < beforeNanos)
+                && losses.tell(
+                        steps.index
+                                .all()
+                                .filter(one -> one.operation.invokedNanos() < beforeNanos
+                                        && losses.isPartial(one))
+                                .toList(),
+                        List.of());
+    }
+
+    /** The first transfer that took too much from an account. */
+    private static Optional<Operation> overdrawer(TransactionSteps steps) {
+        return steps.run.trace().journal().stream()
+                .filter(entry -> entry.write()
+                        .filter(write ->
+                                write.value() instanceof Value.Int balance && balance.number() < 0)
+                        .isPresent())
+                .map(steps.index::attempt)
+                .filter(TransactionAttempt::committed)
+                .map(one -> one.operation)
+                .findFirst();
+    }
+
+    /** Money vanishes with half a commit, or with a lost update. */
+    private static void tellMissingMoney(TransactionSteps steps) {
+        if (Math.abs(new MissingMoney().measure(steps.run)) > 0
+                && !tellHalfCommit(SimTime.NEVER, steps)) {
+            steps.run.trace().journal().stream()
+                    .filter(entry -> entry.is(Applied.class))
+                    .map(steps.index::attempt)
+                    .filter(TransactionStories::skippedVersion)
+                    .limit(1)
+                    .forEach(one -> new AnomalyStory(steps).tell(List.of(one.operation)));
+        }
+    }
+
+    /** Whether it replaced another version of an object than the one that it had read. */
+    private static boolean skippedVersion(TransactionAttempt attempt) {
+        return attempt.writes()
+                .map(TransactionCycle::key)
+                .anyMatch(key -> attempt.entries.stream()
+                        .flatMap(entry -> entry.read(key).stream())
+                        .limit(1)
+                        .anyMatch(read -> read.version()
+                                        + attempt.writes()
+                                                .map(TransactionCycle::key)
+                                                .filter(key::equals)
+                                                .count()
+                                < attempt.version(key)));
+    }
+
+    /** Tells what took at least half of a wait, if other transactions or its own statements did. */
+    private static void tellWait(Waits.Wait wait, TransactionSteps steps) {
+        List<TransactionAttempt> own = steps.index
+                .all()
+                .filter(one -> one.operation.client().equals(wait.client())
+                        && one.operation.invokedNanos() < wait.toNanos()
+                        && one.operation.returnedNanos() > wait.fromNanos())
+                .toList();
+        BlockingStory blocking = new BlockingStory(steps);
+        Optional<BlockingStory.Queue> queue =
+                blocking.longest(own.stream()).filter(one -> 2 * one.nanos() >= wait.nanos());
+        if (!steps.index.covers(wait.toNanos()) || tellConflicts(own, wait, steps)) {
+            return;
+        }
+        if (queue.isPresent()
+                && (blocking.explains(queue.get())
+                        || steps.story.strikes(wait.fromNanos(), wait.toNanos()).isEmpty())) {
+            blocking.tell(queue.get());
+        } else {
+            own.stream()
+                    .flatMap(one -> one.all(Slept.class))
+                    .filter(sleep -> 2 * ((Slept) sleep.step()).nanos()
+                            >= Math.max(wait.nanos(), waitedNanos(sleep, steps)))
+                    .limit(1)
+                    .forEach(sleep -> tellOwnWait(sleep, steps));
+        }
+    }
+
+    /** The client's attempt may also be the survivor of a deadlock, or time out just after the other one. */
+    private static boolean tellConflicts(
+            List<TransactionAttempt> own, Waits.Wait wait, TransactionSteps steps) {
+        AbortStory aborts = new AbortStory(steps);
+        LockWaits locks = new LockWaits(steps.index, steps.run);
+        boolean undisturbed =
+                steps.story.strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
+        List<TransactionAttempt> losers = new ArrayList<>();
+        long lostNanos = 0;
+        for (int i = 0; i < own.size(); i++) {
+            TransactionAttempt one = own.get(i);
+            Optional<TransactionAttempt> loser = aborts.isConflict(one)
+                    ? Optional.of(one)
+                    : one.all(Waited.class)
+                            .flatMap(entry -> steps.index
+                                    .others(entry)
+                                    .filter(other -> locks.deadlock(other).contains(entry)))
+                            .findFirst();
+            if (loser.isPresent()) {
+                losers.add(loser.get());
+                long nextNanos = i + 1 < own.size()
+                        ? own.get(i + 1).entries.get(0).atNanos()
+                        : wait.toNanos();
+                lostNanos += undisturbed && !one.committed()
+                        ? nextNanos - one.entries.get(0).atNanos()
+                        : one.all(Waited.class)
+                                .mapToLong(entry -> locks.endNanos(entry) - entry.atNanos())
+                                .sum();
+            }
+        }
+        if (losers.isEmpty() || 2 * lostNanos < wait.nanos()) {
+            return false;
+        }
+        aborts.tell(losers.get(0));
+        return true;
+    }
+
+    private static void tellOwnWait(JournalEntry sleep, TransactionSteps steps) {
+        TransactionAttempt sleeper = steps.index.attempt(sleep);
+        steps.tell(sleep);
+        steps.tellEnd(sleeper.operation);
+        steps.offer(AbortStory.statements(sleeper));
+        steps.conclude(at -> new OwnWait(at, steps.took(sleep), waitedNanos(sleep, steps)));
+        BlockingStory blocking = new BlockingStory(steps);
+        blocking.longest(steps.index
+                        .all()
+                        .filter(one -> one.all(Waited.class)
+                                .flatMap(steps.index::others)
+                                .anyMatch(sleeper::equals)))
+                .filter(queue -> queue.holder().equals(sleeper))
+                .ifPresent(blocking::tell);
+    }
+
+    private static long waitedNanos(JournalEntry step, TransactionSteps steps) {
+        Operation operation = steps.index.attempt(step).operation;
+        return Math.min(operation.returnedNanos(), steps.run.trace().endNanos())
+                - operation.invokedNanos();
+    }
+}

@@ -1,0 +1,30 @@
+package dev.anachron.explain.outage;
+
+import dev.anachron.explain.Stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.check.Dossier;
+import dev.anachron.check.HistoryText;
+import dev.anachron.check.TraceText;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OutageStoryTest {
+    /** The measure of outages counts the whole run, since no request was ever answered. */
+    @ParameterizedTest
+    @CsvSource({"termination, 4 s", "unavailable-for, 7 s"})
+    void aClientWaitsFromItsFirstRequestOn(String subject, String waited) {
+        Dossier run = new Dossier(
+                HistoryText.parse("c1 write y=1 [3000,7000] info"), TraceText.parse("""
+                        0 n1 proposer 1
+                        7000 n1 proposer 141
+                        """));
+        List<Evidence> story = Stories.of(subject, Verdict.invalid("", List.of()), run);
+        assertThat(story.get(story.size() - 1).text())
+                .startsWith("So c1 got no answer for " + waited);
+    }
+}
