@@ -20,7 +20,7 @@
 </header>
 @if(!page.imprint().recorded())
 <nav aria-label="Sections">
-@for(var variant : page.variants())<a href="#${variant.row().anchor()}" title="${variant.row().mark().text()}">${variant.row().name()}</a>@endfor
+@for(var variant : page.variants())<a href="#${variant.row().anchor()}" title="${variant.row().mark().text()}">${page.unnamed() ? "The run" : variant.row().name()}</a>@endfor
 <a class="apart" href="#comparison">${page.variants().size() > 1 ? "All variants" : "Numbers"}</a>
 </nav>
 @endif

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import java.util.Locale;
+
 import static dev.anachron.page.SettingPhrases.spaced;
 import static dev.anachron.page.SettingPhrases.time;
 
@@ -65,8 +67,8 @@ final class ClientPhrases {
     }
 
     private static void consistency(Contrast<ClientSettings> clients, boolean sameNodes) {
-        clients.add(one -> one.levels().reads(), level -> level.text() + " reads");
-        clients.add(one -> one.levels().writes(), level -> level.text() + " writes");
+        clients.add(one -> one.levels().reads(), level -> at("reads", level));
+        clients.add(one -> one.levels().writes(), level -> at("writes", level));
         clients.add(
                 one -> one.rules().guarantee(),
                 guarantee -> guarantee == Guarantee.NONE
@@ -150,8 +152,14 @@ final class ClientPhrases {
 
     private static String step(ScriptStep step) {
         ConsistencyLevel level = step.level();
-        return step.client() + "'s " + (level == null ? "" : level.text() + " ")
-                + step.command().text() + (step.asks() == null ? "" : " via " + step.asks())
+        return step.client() + "'s " + (level == null ? step.command().text() : at(step.command().text(), level)) + (step.asks() == null ? "" : " via " + step.asks())
                 + " at " + time(step.atNanos());
+    }
+
+    /** {@code strong reads}, but {@code writes at level ALL}, since "all writes" means something else. */
+    private static String at(String requests, ConsistencyLevel level) {
+        return List.of("any", "one", "two", "three", "all", "local-one").contains(level.text())
+                ? requests + " at level " + level.text().toUpperCase(Locale.ROOT)
+                : level.text() + " " + requests;
     }
 }

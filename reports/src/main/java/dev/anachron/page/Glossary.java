@@ -31,8 +31,8 @@ public final class Glossary {
                     "lease",
                     "leases"),
             term(
-                    "A quorum is a group of nodes that is large enough to decide for all, usually a"
-                            + " majority.",
+                    "A quorum is a group of nodes whose answers are enough for a read, a write or an"
+                            + " election.",
                     "quorum",
                     "quorums"),
             term(

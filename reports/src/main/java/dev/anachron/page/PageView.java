@@ -93,6 +93,11 @@ public record PageView(
                 .orElse(variants.get(0));
     }
 
+    /** Whether the only variant has the name that it gets by default, which tells a reader nothing. */
+    public boolean unnamed() {
+        return variants.size() == 1 && variants.get(0).row().name().equals("base");
+    }
+
     /** What the technical terms in the question and the answer mean. */
     public List<String> words() {
         return Glossary.meanings(question + " " + reply.text());

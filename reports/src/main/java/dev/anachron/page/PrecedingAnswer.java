@@ -39,13 +39,13 @@ final class PrecedingAnswer {
                 .orElse(why);
     }
 
+
     private static Step step(Operation operation) {
         String node = operation.servedBy() == null ? "" : " from " + operation.servedBy();
-        String what = operation.isRead()
-                ? operation.client() + " gets the current value" + node + ": "
-                        + Value.brief(operation.value())
-                : operation.text();
-        return Step.of(
-                operation.returnedNanos(), operation.id(), "All is well: " + what + ".", List.of());
+        boolean found = operation.isRead() && !Value.NIL.equals(operation.value());
+        String text = "All is well: " + operation.client() + " got an answer" + node + " after "
+                + Texts.span(operation.latencyNanos())
+                + (found ? ", with the value " + Value.brief(operation.value()) : "") + ".";
+        return Step.of(operation.returnedNanos(), operation.id(), text, List.of());
     }
 }

@@ -83,9 +83,14 @@ final class ResultSentences {
         if (harm.isPresent() || mark.wrong()) {
             return harm.map(one -> clause(judged, one.subject()));
         } else if (!judged.vacuity().isEmpty()) {
-            return Optional.of("the run was no real test");
+            return Optional.of(vacuity(judged));
         }
         long silence = mark.good() ? VariantHeadline.outageNanos(judged) : 0;
         return silence > 0 ? Optional.of(silence(silence)) : Optional.empty();
+    }
+
+    /** Why a run is vacuous. A remedy may be the very reason that a fault changes nothing. */
+    static String vacuity(Judged judged) {
+        return judged.undisturbed() ? "no fault had an effect" : "nothing put it to the test";
     }
 }

@@ -98,10 +98,14 @@ final class SettingPhrases {
             return "no " + spaced(name);
         } else if (name.equals("isolation")) {
             return spaced(value) + (value.contains("-") ? "" : " isolation");
+        } else if (name.equals("clock")) {
+            return (value.equals("lamport") ? "Lamport" : value) + " clocks";
+        } else if (name.equals("lease-clock")) {
+            return "leases by the " + value + " clock";
         }
         return NOUNS.contains(name)
                 ? value + " " + spaced(name)
-                : spaced(name) + " ‘" + spaced(value) + "’";
+                : spaced(name) + " set to ‘" + spaced(value) + "’";
     }
 
     private static String names(String name, List<String> values) {

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import java.util.regex.Pattern;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
@@ -61,16 +63,21 @@ public record VariantHeadline(String value, String what, String but, String styl
     /** A cost is mentioned if it is this many times that of the cheapest variant. */
     private static final double FAR_MORE = 4;
 
+    private static final Pattern BEFORE_UNIT = Pattern.compile("(\\d) (m?s\\b|%)");
+
     /** Keeps numbers and their units on one line. */
     public static String unbroken(String text) {
-        int blank = text.lastIndexOf(' ');
-        boolean unit = blank > 0 && Character.isDigit(text.charAt(blank - 1));
-        return unit ? text.substring(0, blank) + '\u00a0' + text.substring(blank + 1) : text;
+        return BEFORE_UNIT.matcher(text).replaceAll("$1\u00a0$2");
     }
 
     /** The whole mark. */
     public String text() {
-        return brief() + (but.isEmpty() ? "" : ", but " + but);
+        return brief() + addition();
+    }
+
+    /** The rest of the mark with its conjunction; often empty. */
+    public String addition() {
+        return but.isEmpty() ? "" : (wrong() ? ", and " : ", but ") + but;
     }
 
     /** The part that answers the question. */
@@ -96,9 +103,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         Optional<Harm> harm = besides(judged, asked, mark);
         String other = harm.map(one -> words(judged, one)).orElseGet(() -> readOnly(judged, asked));
         if (mark.wrong()) {
-            return other.isEmpty()
-                    ? mark
-                    : mark.but(mark.but().isEmpty() ? "also " + other : other, BAD);
+            return mark.but(other, BAD);
         }
         if (harm.filter(Harm::isGrave).isPresent()) {
             return mark.but(other, WARNING);
@@ -107,7 +112,7 @@ public record VariantHeadline(String value, String what, String but, String styl
             return other.isEmpty() ? mark : mark.but(other, mark.style());
         }
         if (!judged.vacuity().isEmpty()) {
-            return mark.but(other.isEmpty() ? "nothing put it to the test" : other, OPEN);
+            return mark.but(other.isEmpty() ? ResultSentences.vacuity(judged) : other, OPEN);
         }
         String cost = cost(judged, report);
         boolean meant = harm.filter(one -> judged.expectsBroken(one.promise())).isPresent();
@@ -245,7 +250,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                 long back = SimilarViolations.back(judged, asked);
                 yield back > 0
                         ? new VariantHeadline(Long.toString(back), Kind.BACK.counted(back), "", BAD)
-                        : new VariantHeadline(number, what, Phrases.broken(promise), BAD);
+                        : promise(judged, promise, status);
             }
             case UNKNOWN -> new VariantHeadline(number, what, promise + " is undecided", OPEN);
         };

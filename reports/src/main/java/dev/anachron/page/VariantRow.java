@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
@@ -93,14 +95,7 @@ public record VariantRow(
 
         /** The line in words: {@code aborted attempts: at least 1}. */
         public String words() {
-            String demand = written.demand()
-                    .replace("<=", "at most ")
-                    .replace(">=", "at least ")
-                    .replace("<", "less than ")
-                    .replace(">", "more than ")
-                    .replace("=", "")
-                    .replace("  ", " ");
-            return Phrases.words(written.subject()) + ": " + demand.strip();
+            return Phrases.words(written.subject()) + ": " + written.demandInWords();
         }
 
         /** The demand without its subject. */
@@ -119,7 +114,7 @@ public record VariantRow(
         }
         return changes.isEmpty()
                 ? "The set-up as written."
-                : "With " + String.join(", ", changes) + ".";
+                : "The set-up with " + Counts.of(changes.size(), "change") + ".";
     }
 
     /** The first sentences of the story. */

@@ -1,5 +1,7 @@
 package dev.anachron.report;
 
+import dev.anachron.trace.FaultType;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.report.Blame.Suspect;
 
@@ -198,42 +200,15 @@ public final class BlameText {
         return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
 
-    private static String noun(Suspect suspect) {
-        return switch (suspect.fault().type()) {
-            case PARTITION -> "partition";
-            case LOSS -> "loss";
-            case DELAY -> "delay";
-            case JAM -> "jam";
-            case HOLD -> "hold";
-            case REORDERING -> "reordering";
-            case DUPLICATION -> "duplication";
-            case CORRUPTION -> "corruption";
-            case BANDWIDTH -> "bandwidth";
-            case SPARING -> "sparing";
-            case CRASH -> "crash";
-            case POWER_CUT -> "power cut";
-            case RESTART -> "restart";
-            case ROLLING_RESTART -> "rolling restart";
-            case UPGRADE -> "upgrade";
-            case PAUSE -> "pause";
-            case GARBAGE_COLLECTION -> "garbage collection";
-            case SLOWNESS -> "slowness";
-            case FAILOVERS -> "failovers";
-            case TIMEOUT -> "timeout";
-            case DISK -> "disk fault";
-            case CLOCK -> "clock fault";
-            case BYZANTINE -> "treason";
-            case TRANSFER -> "transfer";
-            case MEMBERSHIP -> "new member";
-            case REMOVAL -> "removal";
-            case EXCEPTION -> "exception";
-            case OTHER -> suspect.fault().what();
-        };
-    }
 
     private void say(String text) {
         if (!text.isEmpty()) {
             pieces.add(new Piece(text, -1, -1, 0));
         }
+    }
+
+    private static String noun(Suspect suspect) {
+        FaultType type = suspect.fault().type();
+        return type == FaultType.OTHER ? suspect.fault().what() : type.noun();
     }
 }

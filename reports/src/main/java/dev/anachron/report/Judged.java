@@ -401,7 +401,7 @@ public record Judged(
     }
 
     /** Whether no fault had an effect although there should have been some. */
-    private boolean undisturbed() {
+    public boolean undisturbed() {
         Drawn drawn = variant.drawn();
         boolean idleNemesis = !drawn.isNothing() && run.faults().isEmpty();
         return allIdle() || idleNemesis;

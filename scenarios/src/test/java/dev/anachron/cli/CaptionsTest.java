@@ -67,7 +67,7 @@ class CaptionsTest {
                 .containsSubsequence(
                         "0.300 s  T0: A leads. Done after 41 ms.",
                         "0.600 s  T1: A is cut off.",
-                        "0.600 s  The network split: A reader | B C writer.",
+                        "0.600 s  The network split: a partition of A and reader from B, C and writer.",
                         "0.941 s  writer was told that write price=\"=1+1\" had been done.",
                         "1.300 s  T2: <b>Who</b> knows?",
                         "1.300 s  reader asked A for price.",

@@ -1,5 +1,7 @@
 package dev.anachron.run;
 
+import dev.anachron.page.ReportSummary;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.browser.Request;
@@ -45,6 +47,7 @@ class HonestAnswersTest {
             sentinel-split     | In the whole run, 27 acknowledged writes were lost.
             read-committed-bank | the total of all accounts rose by 29 and an update was lost.
             election-cut       | Two clients believed that they led: c2 took over at 2.939 s, and c1 heard only at 5.037 s that its session had ended.
+            wall-clock-lease   | With monotonic clocks, no update under a lock was lost, but no fault had an effect.
             variant-after-noun | Readers got 0 old values.
             """)
     void theAnswerIsWhatHappened(String name, String answer) throws Exception {
@@ -84,6 +87,13 @@ class HonestAnswersTest {
         VariantHeadline mark =
                 VariantHeadline.of(report.variants().get(0), Subject.of(report.scenario()), report);
         assertThat(mark.style() + ": " + mark.text()).isEqualTo(style + ": " + text);
+    }
+
+    @Test
+    void aCardDoesNotLeadWithACountOfZero() throws Exception {
+        Report report = report(own("wall-clock-lease"), Overrides.NONE);
+        assertThat(new ReportSummary(report).headline(report.variants().get(0)).text())
+                .isEqualTo("two writers at once");
     }
 
     /** The simulator of a page writes the same page as the command line. */

@@ -19,6 +19,16 @@ public final class MeasureSentences {
             return took(parts[1], statistic, amount);
         } else if (parts[0].equals("election-time")) {
             return took("election", statistic, amount);
+        } else if (parts[0].equals("fresh-after") && parts.length > 1) {
+            return "it took " + amount + " until " + share(parts[1]) + " of reads saw a write";
+        } else if (parts[0].equals("fresh-at")) {
+            String wait = measure.substring(measure.indexOf('.') + 1);
+            return amount + " of the reads " + wait + " after a write saw it";
+        } else if (parts[0].equals("within-versions")) {
+            return amount + " of reads returned "
+                    + (statistic.equals("1")
+                            ? "the newest version"
+                            : "one of the " + statistic + " newest versions");
         }
         return switch (measure) {
             case "unavailable-for" ->
@@ -63,7 +73,7 @@ public final class MeasureSentences {
             case "mean" -> noun + "s took " + time + " on average";
             case "max" -> "the slowest " + noun + " took " + time;
             default ->
-                (statistic.equals("p999") ? "99.9" : statistic.substring(1)) + " % of " + noun
+                share(statistic) + " of " + noun
                         + "s took at most " + time;
         };
     }
@@ -107,5 +117,9 @@ public final class MeasureSentences {
 
     private static String some(long count, String noun) {
         return count == 0 ? "no " + noun : Counts.of(count, noun);
+    }
+
+    private static String share(String percentile) {
+        return (percentile.equals("p999") ? "99.9" : percentile.substring(1)) + " %";
     }
 }

@@ -50,6 +50,22 @@ public record Expectation(String subject, Demand demand, Sense sense, Written wr
         public String text() {
             return demand.isEmpty() ? subject : subject + COLON + demand;
         }
+
+        /** The demand without signs: {@code at least 1}. */
+        public String demandInWords() {
+            return demand.replace("<=", "at most ")
+                    .replace(">=", "at least ")
+                    .replace("<", "less than ")
+                    .replace(">", "more than ")
+                    .replace("=", "")
+                    .replace("  ", " ")
+                    .strip();
+        }
+
+        /** What follows "expected": {@code aborts to be at least 1}, {@code durability to hold}. */
+        public String infinitive() {
+            return subject + (demand.equals("holds") ? " to hold" : " to be " + demandInWords());
+        }
     }
 
     /** The seeds to which an expectation applies. The scenario's own seed is always one of them. */

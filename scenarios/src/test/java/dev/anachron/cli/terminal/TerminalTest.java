@@ -66,7 +66,7 @@ class TerminalTest {
         assertThat(unwrapped(ran(words)))
                 .containsSubsequence(
                         "lease-drift: ",
-                        "not met expected linearizable: holds, but it is violated",
+                        "not met expected linearizable to hold, but it is violated",
                         "began to run 60% too slow");
     }
 

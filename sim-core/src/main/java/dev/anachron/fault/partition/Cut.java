@@ -29,8 +29,7 @@ final class Cut implements LinkRule {
         String what = "partition " + parts;
         Cut rule = new Cut(links, what);
         world.install(rule);
-        return new Fault.Strike(what, concerned, () -> world.remove(rule))
-                .told("The network split: " + parts + ".", "The split ended: " + parts + ".");
+        return new Fault.Strike(what, concerned, () -> world.remove(rule));
     }
 
     @Override
@@ -63,5 +62,11 @@ final class Cut implements LinkRule {
     static Fault.Strike ofLinks(Fault.Strike strike, String where) {
         return strike.labelled("network cut " + where)
                 .told("The network was cut " + where + ".", "The cut " + where + " ended.");
+    }
+
+    /** The strike with words for a cut between groups. */
+    static Fault.Strike ofGroups(Fault.Strike strike, String label) {
+        return strike.labelled(label)
+                .told("The network split: a " + label + ".", "The " + label + " ended.");
     }
 }

@@ -67,7 +67,7 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
                         apart.stream()
                                 .map(FaultWords::parties)
                                 .collect(Collectors.joining(" to ", "one way from ", "")))
-                : strike.labelled(Cut.label(apart));
+                : Cut.ofGroups(strike, Cut.label(apart));
     }
 
     private static List<List<NodeId>> apart(List<List<NodeId>> parties) {

@@ -40,6 +40,6 @@ public record Shaped(String shape) implements Fault {
     @Override
     public Strike inject(World world) {
         Shape.Parts shape = of(this.shape).parts(world.nodes(), world.random());
-        return Cut.inject(world, shape.cut(), shape.text(), world.nodes()).labelled(shape.label());
+        return Cut.ofGroups(Cut.inject(world, shape.cut(), shape.text(), world.nodes()), shape.label());
     }
 }

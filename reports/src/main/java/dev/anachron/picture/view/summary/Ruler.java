@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import java.util.BitSet;
+
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
@@ -20,6 +22,9 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     private static final double NAME_REACH = 320;
 
     static final double FAULT_Y = 18;
+
+    /** A little more than the thickness of a fault's stripes. */
+    private static final int STEP = 8;
 
     /** Marks closer than this are drawn as one. */
     private static final double NEAR = 2;
@@ -52,18 +57,27 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     /** Draws faults above everything else, with as many names as there is space for. */
     void drawFaults(List<Film.Fault> faults) {
         // Names that stand side by side would read as one.
-        String bullet = faults.size() > 1 ? "· " : "";
+        String gap = faults.size() > 1 ? "\u00a0\u00a0" : "";
+        BitSet taken = new BitSet();
         for (Film.Fault fault : faults) {
-            drawFault(fault, FAULT_Y);
+            // Stripes that touch would look like one fault, so the later one is set lower.
+            int from = (int) x(fault.atNanos());
+            int to = Math.max(from, (int) x(Math.min(fault.untilNanos(), film.endNanos()))) + STEP;
+            int next = taken.nextSetBit(from);
+            boolean free = next < 0 || next >= to;
+            if (free) {
+                taken.set(from, to);
+            }
+            drawFault(fault, free ? FAULT_Y : FAULT_Y + STEP);
             canvas.label(
                     Styles.BOLD,
                     Anchor.MIDDLE,
                     (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
                     10.5,
                     Label.Reach.sideways(NAME_REACH),
-                    bullet + FaultLabels.text(film, fault),
-                    bullet + FaultLabels.name(film, fault),
-                    bullet + fault.type().noun(),
+                    gap + FaultLabels.text(film, fault) + gap,
+                    gap + FaultLabels.name(film, fault),
+                    gap + fault.type().noun(),
                     "");
         }
     }
