@@ -36,6 +36,7 @@ class CoordinationCasesTest {
         held-write           | lost-updates           | lease expired after 400 ms, before its write arrived
         fenced-write         | refused-writes         | it had already seen token 3
         short-lease          | mutual-exclusion       | lease expired after 100 ms, before it wrote
+        clock-ends-lease     | mutual-exclusion       | 3 s ahead when it ended ann's lease, and the storage n2 checked no tokens
         late-release         | mutual-exclusion       | ann's release with another token freed bob's lock
         forgotten-lock       | linearizable           | had forgotten that ann held the lock
         lead-when-told       | mutual-exclusion       | without checking that it was first

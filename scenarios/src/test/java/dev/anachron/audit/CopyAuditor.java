@@ -78,13 +78,21 @@ final class CopyAuditor {
             return acts(clock.node(), claim)
                     && clock.errorNanos()
                             == holdings.clockErrorNanos(clock.node(), clock.atNanos());
+        } else if (claim instanceof Copy.Rule rule) {
+            return trace.reasons().contains(rule.reason())
+                    && rule.reason().kind() == Reason.Kind.ACTS
+                    && rule.reason().atNanos() == rule.atNanos();
+        } else if (claim instanceof Copy.Unflushed lost) {
+            return exists(lost.change()) && !lost.nodes().isEmpty()
+                    && lost.nodes().stream().allMatch(node -> losses.isUnflushed(lost, node));
         } else if (claim instanceof Copy.Decided decided) {
             Reason reason = decided.reason();
             return trace.reasons().contains(reason)
                     && reason.atNanos() == decided.atNanos()
                     && trace.of(Delivered.class)
                             .anyMatch(got -> got.number() == reason.cause()
-                                    && got.from().equals(reason.party()));
+                                    && got.from().equals(reason.party())
+                                    && losses.mayDropAddition(got));
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

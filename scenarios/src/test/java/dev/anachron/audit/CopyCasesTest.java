@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.explain.Conclusion;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Evidence;
@@ -43,9 +45,9 @@ class CopyCasesTest {
         drifting-primary    | durability       | the timestamp 1.551 s by its clock, which was 750 ms behind    | a's earlier write x=1                 | timestamp 2.001 s
         skewed-lww          | linearizable     | gave ann's write & 1.505 s is greater than 1.205 s             | the clock of n1 was 500 ms ahead      | timestamp 1.505 s
         gossip-clock        | durability       | a's write x=1 won                                              | the clock of n3 was 700 ms behind     | timestamp 0.801 s
-        own-count           | durability       | version number 2 is greater than 1                             | the greater version number            | version 2
-        pbft-two-liars      | linearizable     | Byzantine n3 and n4 & f+1 = 2 equal replies & 20 ms too late   | believes 2 equal replies              | Byzantine
-        order-reversed      | durability       | its disk did not have insert cart="milk"                       | when the power failed                 |
+        own-count           | durability       | version number wins, and 2 is greater than 1                   | the greater version number            | version 2
+        pbft-two-liars      | linearizable     | Byzantine n3 and n4 & f+1 = 2 equal replies & had not waited   | believes 2 equal replies              | Byzantine
+        order-reversed      | durability       | its disk did not have insert cart="milk" & not yet flushed     | when the power failed                 |
         geo-ryw             | read-your-writes | from us to au took 400 ms                                      | au answered before it had the write   |
         no-overlap          | linearizable     | before any other node had confirmed it                         | read quorum of 1 (n3) did not overlap | confirmed
         half-written        | linearizable     | n2 looked only at its own copy, which had write x=2            | had reached only n1 and n2            | answered
@@ -58,8 +60,18 @@ class CopyCasesTest {
         first-value         | convergence      | still disagreed about x                                        | kept the value that it had first      | x = 1
         item-returns        | returned-items   | came back                                                      | forgets removals                      | answered
         two-claims          | linearizable     | n3 did not have a's put-if-absent                              | without having the other one          |
-        lagging-failover    | durability       | from n1 to n2 and n3 were lost                                 | when only n1 had it                   |
+        lagging-failover    | durability       | from n1 to n2 and n3 were lost                                 | asynchronous replication              |
         slow-lease          | linearizable     | the clock of n1 was 770 ms behind                              | answered from its lease               |
+        unsent-delete       | linearizable     | only its remaining data                                        | no deletions                          |
+        jammed-claim        | linearizable     | were held back & n2 did not have ann's                         | n2 decided from its own copy          |
+        roaming-reads       | monotonic-reads  | lost in the partition                                          | partition                             |
+        promoted-alone      | durability       | promoted itself without asking                                 | asynchronous replication              |
+        degraded            | durability       | n1 crashed                                                     | stopped waiting for its backups       |
+        shared-count        | durability       | 3 and 3 gave 3                                                 | count under one name                  |
+        slow-gossip         | read-your-writes | n1 did not have                                                | by gossip, every 900 ms               |
+        late-replay         | read-your-writes | in its log                                                     | 200 ms after receiving it             |
+        split-quorums       | linearizable     | to n3, n4 and n5 were lost                                     | R + W ≤ N                             |
+        check-then-write    | double-claims    | So both took seat                                              | checking and writing were two steps   |
         """)
     void aStory(String name, String subject, String steps, String cause, @Nullable String drawn)
             throws Exception {
@@ -73,6 +85,7 @@ class CopyCasesTest {
 
         assertThat(story)
                 .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim))
+                .filteredOn(claim -> !(claim instanceof Conclusion.Furthest))
                 .isSortedAccordingTo(Comparator.comparingLong(Claim::atNanos));
         assertThat(narrator.sentences(story).stream()
                         .map(Evidence::text)

@@ -1,5 +1,11 @@
 package dev.anachron.audit;
 
+import dev.anachron.base.Command;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.FaultType;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Request;
+
 import dev.anachron.audit.Ledger.Book;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -158,5 +164,30 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                         .anyMatch(sent -> sent.atNanos() >= merged.atNanos()
                                 && sent.from().equals(message.to())
                                 && sent.message().text().contains(item));
+    }
+
+    boolean isUnflushed(Copy.Unflushed lost, NodeId node) {
+        Ledger restarted = trace.of(ProcessChanged.class)
+                .filter(one -> one.node().equals(node) && one.atNanos() >= lost.atNanos()
+                        && one.change() == ProcessChanged.Change.RESTARTED)
+                .findFirst()
+                .map(one -> Ledger.after(trace, one.atNanos()))
+                .orElseGet(() -> Ledger.atTheEnd(trace));
+        return !holdings.surelyHas(restarted.of(node), lost.change())
+                && trace.of(ProcessChanged.class)
+                        .filter(crash -> crash.node().equals(node) && crash.atNanos() == lost.atNanos())
+                        .anyMatch(crash -> trace.of(FaultChanged.class).anyMatch(strike -> strike.fault() == crash.fault()
+                                && strike.description().type() == FaultType.POWER_CUT));
+    }
+
+    /** A merge of counters can drop something only after two nodes have been asked to add. */
+    boolean mayDropAddition(Delivered merged) {
+        List<Operation> changes = auditor.run.history().operations().stream()
+                .filter(one -> !one.isRead() && one.invokedNanos() <= merged.atNanos())
+                .toList();
+        return !changes.stream().allMatch(one -> one.command() instanceof Command.Add)
+                || auditor.before(merged, Delivered.class)
+                        .filter(got -> got.message() instanceof Request request && !request.command().readsOnly())
+                        .map(Delivered::to).distinct().count() > 1;
     }
 }

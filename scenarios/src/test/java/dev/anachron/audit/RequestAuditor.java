@@ -58,7 +58,7 @@ record RequestAuditor(Trace trace, Operation operation) {
                             .equals(believed.nodes());
         } else if (claim instanceof Copy.Contradicted late) {
             List<Delivered> honest = answers(trace.events().stream(), late.value())
-                    .filter(got -> got.atNanos() > operation.returnedNanos()
+                    .filter(got -> got.atNanos() >= operation.returnedNanos()
                             && !trace.aftermath().liars().contains(got.from()))
                     .toList();
             return !honest.isEmpty()

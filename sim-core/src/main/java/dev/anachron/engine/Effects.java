@@ -1,5 +1,7 @@
 package dev.anachron.engine;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The effects that one handler asked for, until the engine applies them. A process does one thing at a time, so it
  * reuses one object and its arrays; elements beyond a count are left over from earlier handlers.
  */
-final class Effects implements Outbox, Journal {
+final class Effects implements Outbox, Journal, RuleLog {
     static final long CANCEL = -1;
 
     /**
@@ -231,6 +233,11 @@ final class Effects implements Outbox, Journal {
             steps = new ArrayList<>();
         }
         steps.add(new Step(attempt, step));
+    }
+
+    @Override
+    public void addRule(NodeId party, String rule) {
+        explain(Reason.Kind.ACTS, party, to -> to.value(rule));
     }
 
     private void explain(Reason.Kind kind, NodeId asker, Described why) {

@@ -69,6 +69,10 @@ public sealed interface Conclusion extends Claim {
     record Apart(long atNanos, Operation operation, Operation other)
             implements Conclusion, OfOperation {}
 
+    /** A client found no value before another one's write was done, and then wrote, too. */
+    record BothTook(long atNanos, Operation operation, Operation look, Operation other)
+            implements Conclusion, OfOperation {}
+
     /** A read found an item whose removal had been acknowledged. */
     record Returned(long atNanos, Operation operation, Operation removal, Value item)
             implements Conclusion, OfOperation {}

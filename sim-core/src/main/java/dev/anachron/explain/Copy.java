@@ -88,6 +88,12 @@ public sealed interface Copy extends Claim {
     /** A node that notes no versions said how it treated the message of another one. */
     record Decided(long atNanos, Reason reason) implements Copy {}
 
+    /** A node said by which rule it served a client, or chose a leader. */
+    record Rule(long atNanos, Reason reason) implements Copy {}
+
+    /** Nodes had written a change to their disks, and lost it in a power cut. */
+    record Unflushed(long atNanos, Change change, List<NodeId> nodes) implements Copy {}
+
     /** A claim about the versions in a store without a leader. */
     sealed interface OfVersions extends Copy {}
 

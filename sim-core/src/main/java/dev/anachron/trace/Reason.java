@@ -14,6 +14,8 @@ public record Reason(long atNanos, NodeId node, int cause, Kind kind, NodeId par
     /** What the node did. */
     public enum Kind {
         REFUSES,
-        WAITS
+        WAITS,
+        /** It served or chose the party by a rule, whose words follow the name of the node. */
+        ACTS
     }
 }

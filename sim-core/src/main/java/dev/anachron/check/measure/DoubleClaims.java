@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The number of names that two clients both got. */
 public final class DoubleClaims implements CountedErrors {
+    public static final String NAME = "double-claims";
+
     @Override
     public String name() {
-        return "double-claims";
+        return NAME;
     }
 
     @Override

@@ -107,7 +107,7 @@ final class PossibleSums {
             named.add(answered);
         }
         return Verdict.invalid(
-                operation.text() + ", but only " + most + " can have been added by then.",
+                operation.text() + ", but the additions that it can include make only " + most + ".",
                 Witness.evidence(on, named.stream().mapToInt(i -> i).toArray()));
     }
 }

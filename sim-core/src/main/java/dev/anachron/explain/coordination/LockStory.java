@@ -1,5 +1,7 @@
 package dev.anachron.explain.coordination;
 
+import dev.anachron.explain.copy.NodeRules;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
@@ -72,7 +74,7 @@ public final class LockStory {
             return List.of();
         }
         Hold next = own.successor();
-        Stream.ofNullable(ended).forEach(end -> tellEnd(end, story));
+        tellEnd(own, story);
         for (Hold hold : next == null ? List.of(own) : List.of(own, next)) {
             story.state(hold.given());
             since(hold, history)
@@ -85,6 +87,7 @@ public final class LockStory {
         }
         tellOtherWrites(write, own, taken, holds, story);
         tellSending(write, late.node(), ended, story);
+        new NodeRules(story).tellRuleOf(late);
         story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
         story.goBackFrom(late);
         boolean both = next != null
@@ -139,8 +142,17 @@ public final class LockStory {
     }
 
     /** A service notes a release as that of the holder, whichever client asked for it. */
-    private static void tellEnd(Noted ended, StoryBuilder story) {
+    private static void tellEnd(Hold hold, StoryBuilder story) {
+        Noted ended = hold.ended();
+        if (ended == null) {
+            return;
+        }
         Fact.Lease lease = (Fact.Lease) ended.fact();
+        if (lease.change() == Fact.Lease.Change.EXPIRED) {
+            NodeRules rules = new NodeRules(story);
+            rules.tellRuleOf(hold.given());
+            rules.tellClock(ended.node(), ended.atNanos());
+        }
         Delivered input = lease.change() != Fact.Lease.Change.RELEASED
                 ? null
                 : story.trace()
@@ -195,7 +207,7 @@ public final class LockStory {
             return List.of();
         }
         story.state(own.given());
-        Stream.ofNullable(own.ended()).forEach(end -> tellEnd(end, story));
+        tellEnd(own, story);
         Stream.ofNullable(own.successor()).map(Hold::given).forEach(story::state);
         tellSending(write, refusal.node(), own.ended(), story);
         story.add(new NodeClaim.Refusal(refusal.atNanos(), refusal));

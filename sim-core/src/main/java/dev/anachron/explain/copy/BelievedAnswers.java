@@ -48,7 +48,7 @@ final class BelievedAnswers {
         }
         story.add(new Copy.Believed(operation.returnedNanos(), operation, counted));
         List<Delivered> late = honest.stream()
-                .filter(got -> got.atNanos() > operation.returnedNanos())
+                .filter(got -> got.atNanos() >= operation.returnedNanos())
                 .toList();
         if (!late.isEmpty()) {
             Value truth = value(late.get(0));

@@ -1,5 +1,7 @@
 package dev.anachron.explain.copy;
 
+import java.util.LinkedHashSet;
+
 import dev.anachron.explain.Change;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.builder.MessageEnds;
@@ -46,6 +48,9 @@ record ChangeMessages(
         MessageEnds carriers = new MessageEnds(story, neededNanos);
         MessageEnds others = new MessageEnds(story, neededNanos);
         Reasons refusals = new Reasons();
+        boolean hasLog = !(copies.presence() instanceof VersionPresence);
+        // Each later message of the same kind could have made up for a lost entry.
+        Set<List<Object>> sendingLog = new LinkedHashSet<>();
         Set<Integer> gaining = copies.gains.values().stream()
                 .filter(gain -> copies.got(gain.node()))
                 .map(Noted::cause)
@@ -62,12 +67,11 @@ record ChangeMessages(
             }
             others.take(event);
             Sent handled = carriers.take(event);
-            if (handled != null) {
+            if (handled != null && lacking.contains(handled.to())) {
                 Reason reason = reasons.get(((Delivered) event).number());
                 if (reason != null) {
                     refusals.add(reason, handled.message().type());
-                } else if (copies.presence() instanceof VersionPresence
-                        && ignoredToo
+                } else if (!hasLog && ignoredToo
                         && !copies.gains.containsKey(handled.to())
                         && names(handled)) {
                     carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
@@ -77,14 +81,22 @@ record ChangeMessages(
                     && sent.atNanos() <= neededNanos
                     && isNode(sent.from())
                     && isNode(sent.to())) {
-                (lacking.contains(sent.to()) && (gaining.contains(sent.cause()) || names(sent))
-                                ? carriers
-                                : others)
-                        .follow(sent);
+                boolean wanted = lacking.contains(sent.to());
+                List<Object> link = List.of(sent.from(), sent.to(), sent.message().type());
+                boolean carries = gaining.contains(sent.cause()) || names(sent) || sendingLog.contains(link);
+                if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
+                    carriers.follow(sent);
+                }
+                if (!carries || !wanted) {
+                    others.follow(sent);
+                } else if (hasLog) {
+                    sendingLog.add(link);
+                }
             }
         }
         List<Path> ends = Stream.<Path>concat(
-                        carriers.ends().stream(), refusals.refusals().stream())
+                        carriers.ends().stream().filter(some -> !Collections.disjoint(some.to(), lacking)),
+                        refusals.refusals().stream())
                 .limit(ENDS_AT_MOST)
                 .toList();
         ends.forEach(story::add);
@@ -98,6 +110,22 @@ record ChangeMessages(
                             Collections.disjoint(Tally.union(some.by(), some.to()), lacking)))
                     .ifPresent(story::add);
         }
+    }
+
+    /** Tells of the fault that kept the news of a commit from a node which had the entry. */
+    static void tellNewsOfCommit(Noted commit, NodeId node, long neededNanos, StoryBuilder story) {
+        MessageEnds news = new MessageEnds(story, neededNanos);
+        for (TraceEvent event : story.trace().events()) {
+            if (news.isOver(event)) {
+                break;
+            }
+            news.take(event);
+            if (event instanceof Sent sent && sent.from().equals(commit.node()) && sent.to().equals(node)
+                    && sent.atNanos() >= commit.atNanos() && sent.atNanos() <= neededNanos) {
+                news.follow(sent);
+            }
+        }
+        news.ends().stream().filter(news::isNeeded).limit(1).forEach(story::add);
     }
 
     private boolean isNode(NodeId party) {

@@ -1,5 +1,7 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.explain.Claims;
+
 import dev.anachron.explain.Change;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.Copy;
@@ -83,6 +85,22 @@ final class ChangePaths {
         if (told != null && told.returnedNanos() <= untilNanos) {
             story.add(new Step.Acknowledged(told.returnedNanos(), told));
         }
+    }
+
+    /** Tells by which rule its node acknowledged it, unless it lost against another write. */
+    void tellRuleOfWriter() {
+        Operation told = change.operation();
+        if (told != null && told.returnedNanos() <= untilNanos) {
+            NodeRules rules = new NodeRules(story);
+            rules.tellLoweredGuarantee(told);
+            if (!explained || copies.losses.values().stream().anyMatch(Copy.Gone.class::isInstance)) {
+                rules.of(told).ifPresent(rules::tell);
+            }
+        }
+    }
+
+    boolean isExplained() {
+        return explained;
     }
 
     /** Tells which nodes had it at a moment; returns those that did not. */
@@ -169,6 +187,10 @@ final class ChangePaths {
             }
         });
         together.values().forEach(story::add);
+        if (copies.presence() instanceof VersionPresence) {
+            new Claims(List.copyOf(together.values())).all(Copy.Gone.class)
+                    .forEach(gone -> PowerLosses.tell(gone, copies, story));
+        }
         together.values().stream()
                 .filter(Copy.Replaced.class::isInstance)
                 .findFirst()
@@ -216,6 +238,7 @@ final class ChangePaths {
         if (election == null || without == null) {
             return;
         }
+        new NodeRules(story).tellChoice(election);
         story.state(election);
         VoteSteps.votes(election, story.trace())
                 .filter(vote -> copies.gains.containsKey(vote.node()))

@@ -52,6 +52,25 @@ public final class ChangesStory {
                 first.invokedNanos(), endNanos, new Conclusion.Apart(endNanos, last, first));
     }
 
+    /** The story of a name that two clients took; empty if none looked first, or if a read was stale. */
+    public static List<Claim> ofDoubleClaim(List<Operation> blamed, StoryBuilder story) {
+        List<Operation> looks = blamed.stream().filter(Operation::isRead).toList();
+        List<Operation> writes = blamed.stream().filter(one -> !one.isRead()).toList();
+        if (looks.isEmpty() || writes.size() != 2
+                || looks.stream().anyMatch(look -> writes.stream().anyMatch(write -> write.precedes(look)))) {
+            return List.of();
+        }
+        Operation look = looks.get(looks.size() - 1);
+        int own = writes.get(0).client().equals(look.client()) ? 0 : 1;
+        if (writes.get(own).command().conditional()) {
+            return List.of();
+        }
+        blamed.forEach(one -> story.add(RetryStory.result(one)));
+        long endNanos = story.latestNanos(0);
+        return story.end(looks.get(0).invokedNanos(), endNanos,
+                new Conclusion.BothTook(endNanos, writes.get(own), look, writes.get(1 - own)));
+    }
+
     /** Whether the node that made one change had another one then, or this is not known. */
     static boolean hadWhenMaking(Operation own, Operation other, Dossier part) {
         Noted made = new VersionPresence(Change.of(own), part).made();

@@ -37,6 +37,7 @@ final class FormerLeader {
                 .max(Comparator.comparingLong(RoleSpan::epoch))
                 .map(Span::began);
         later.ifPresent(election -> {
+            new NodeRules(story).tellChoice(election);
             story.state(election);
             story.add(news(node, election, atNanos, story.trace())
                     .<Claim>map(message -> new Copy.LedOn(atNanos, own.began(), election, message))

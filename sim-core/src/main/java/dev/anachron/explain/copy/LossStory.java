@@ -1,5 +1,12 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.explain.Step;
+
+import dev.anachron.base.Command;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.Span;
+
 import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -23,6 +30,33 @@ public final class LossStory {
 
     public static List<Claim> of(Change change, StoryBuilder story) {
         ChangePaths paths = new ChangePaths(story, change, SimTime.NEVER);
+        Operation told = change.operation();
+        UnnotedLosses unnoted = new UnnotedLosses(story);
+        // A sum does not show which addition it lacks, so the story is about the first merge that lost one.
+        boolean merged = told != null && told.command() instanceof Command.Add && unnoted.applies()
+                && unnoted.tellMergedAdditions(told.command().key(), SimTime.NEVER);
+        if (!merged) {
+            follow(change, paths, story);
+        }
+        FinalState state = story.trace().aftermath().finalState();
+        Value remaining = state == null || told == null ? null : state.values(told.command().key()).get(0);
+        long atNanos = story.latestNanos(told == null ? 0 : told.returnedNanos());
+        List<NodeId> left = remaining == null ? paths.copies.keepers() : List.of();
+        left.forEach(node -> tellDown(node, atNanos, story));
+        return story.end(paths.madeNanos(0), Math.max(atNanos, story.enoughNanos()),
+                new Conclusion.Lost(atNanos, change, left, remaining));
+    }
+
+    /** A crash that the loss does not need still explains why a node keeps the change to itself. */
+    private static void tellDown(NodeId node, long atNanos, StoryBuilder story) {
+        Span<ProcessChanged> stop = story.timeline().stop(node, atNanos);
+        FaultChanged strike = stop == null ? null : story.strike(stop.began().fault());
+        if (stop != null && stop.ended() == null && strike != null && !story.causes.needs(strike)) {
+            story.add(new Step.Processes(stop.fromNanos(), stop.began().change(), List.of(node), strike.fault()));
+        }
+    }
+
+    private static void follow(Change change, ChangePaths paths, StoryBuilder story) {
         Copies copies = paths.copies;
         Operation told = change.operation();
         Noted made = copies.presence().made();
@@ -38,7 +72,7 @@ public final class LossStory {
             paths.tellMessages(
                     lacking.stream().filter(node -> !copies.got(node)).toList(),
                     Math.max(lostNanos, told.returnedNanos()));
-            ReadStory.tellLoweredGuarantee(told, story);
+            paths.tellRuleOfWriter();
         }
         if (!lost && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
             story.add(new Copy.InPlace(entry.inPlace.atNanos(), change, entry.inPlace));
@@ -46,18 +80,5 @@ public final class LossStory {
         if (made != null && election != null && election.atNanos() <= made.atNanos()) {
             FormerLeader.tell(made.node(), made.atNanos(), story);
         }
-        FinalState state = story.trace().aftermath().finalState();
-        Value remaining = state == null || told == null
-                ? null
-                : state.values(told.command().key()).get(0);
-        long atNanos = story.latestNanos(0);
-        return story.end(
-                paths.madeNanos(0),
-                Math.max(atNanos, story.enoughNanos()),
-                new Conclusion.Lost(
-                        atNanos,
-                        change,
-                        remaining == null ? copies.keepers() : List.of(),
-                        remaining));
     }
 }

@@ -222,7 +222,7 @@ public record MissedChange(@Nullable Change change, @Nullable Value item, Conclu
         return read.isRead()
                 && !read.value().equals(Value.NIL)
                 && !(read.value() instanceof Value.Siblings)
-                && !changes.isEmpty()
+                
                 && changes.stream()
                         .allMatch(change -> change instanceof Command.Write write
                                 && !write.value().equals(read.value()));

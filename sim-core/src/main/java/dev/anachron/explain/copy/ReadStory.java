@@ -41,10 +41,12 @@ public final class ReadStory {
     private final Operation answer;
     private final NodeId server;
     private final Exchange exchange;
+    private final NodeRules rules;
 
     private ReadStory(StoryBuilder story, Operation answer) {
         this.story = story;
         this.answer = answer;
+        this.rules = new NodeRules(story);
         this.server = Objects.requireNonNull(answer.servedBy());
         this.exchange = Exchange.of(answer, story.trace());
     }
@@ -158,7 +160,7 @@ public final class ReadStory {
     /** Follows the change up to the answer; returns when it was made. */
     private long follow(Change change) {
         long answeredNanos = exchange.answeredNanos();
-        ChangePaths paths = new ChangePaths(story, change, answeredNanos);
+        ChangePaths paths = new ChangePaths(story, change, ownVersion().map(own -> own.atNanos() - 1).orElse(answeredNanos));
         Copies copies = paths.copies;
         paths.tellMade();
         List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
@@ -177,15 +179,33 @@ public final class ReadStory {
         return paths.madeNanos(answer.invokedNanos());
     }
 
+    /** The version that the answered change made, which hides what its node had before. */
+    private Optional<Noted> ownVersion() {
+        return answer.isRead() || !answer.command().answers()
+                ? Optional.empty()
+                : Optional.ofNullable(new VersionPresence(Change.of(answer), story.part).made())
+                        .filter(own -> own.node().equals(server) && own.atNanos() > answer.invokedNanos());
+    }
+
     /** Tells why a node with a log answered without an entry; returns it if its log lacked the entry. */
     private List<NodeId> ofLog(Change change, ChangePaths paths) {
         long answeredNanos = exchange.answeredNanos();
         ReplicaState state = paths.copies.states.get(server);
-        tellClock();
+        UnnotedLosses unnoted = new UnnotedLosses(story);
+        if (story.trace().events().hasNoted(Fact.Role.class)) {
+            rules.tellClock(server, answeredNanos);
+            rules.of(answer).ifPresent(rules::tell);
+        }
         if (FormerLeader.tell(server, answeredNanos, story)) {
             return List.of(server);
-        } else if (state == null) {
-            paths.tellLosses(server::equals);
+        } else if (state == null || unnoted.applies()) {
+            Operation told = change.operation();
+            if (told != null && unnoted.applies() && unnoted.tellUnreached(told, answer)) {
+                rules.of(answer).ifPresent(rules::tell);
+                unnoted.tellUnsaved(told, answeredNanos);
+            } else {
+                paths.tellLosses(server::equals);
+            }
             return List.of(server);
         }
         Copy.ElectedWithout usurper = paths.copies.usurper;
@@ -196,7 +216,7 @@ public final class ReadStory {
             paths.tellLosses(node -> true);
             Stream.ofNullable(change.operation()).forEach(told -> {
                 paths.tellHolders(told.returnedNanos());
-                tellLoweredGuarantee(told, story);
+                paths.tellRuleOfWriter();
             });
         } else if (!paths.tellLosses(server::equals)
                 && state.applied().position() < change.version().position()
@@ -205,12 +225,12 @@ public final class ReadStory {
             if (role != null && role.leads()) {
                 story.state(role.began());
             }
-            story.add(new Copy.Behind(
-                    answeredNanos,
-                    change,
-                    server,
-                    state.applied(),
-                    ((EntryPresence) paths.copies.presence()).isLogged(state)));
+            boolean logged = ((EntryPresence) paths.copies.presence()).isLogged(state);
+            story.add(new Copy.Behind(answeredNanos, change, server, state.applied(), logged));
+            Noted committed = paths.copies.presence().made();
+            if (logged && committed != null) {
+                ChangeMessages.tellNewsOfCommit(committed, server, answeredNanos, story);
+            }
         }
         return List.of(server);
     }
@@ -235,11 +255,14 @@ public final class ReadStory {
             paths.tellEarlierWinner(write -> write.version().equals(answer.version()));
         }
         paths.tellOlder(knownNanos, answer.version()::equals);
-        tellLoweredGuarantee(answer, story);
+        rules.tellLoweredGuarantee(answer);
+        if (!hadIt && !paths.isExplained()) {
+            rules.of(answer).ifPresentOrElse(rules::tell, paths::tellRuleOfWriter);
+        }
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
                 && story.part.shard().nodes().contains(server)) {
-            story.add(new Copy.Lacked(answeredNanos, change, server));
+            story.add(new Copy.Lacked(ownVersion().map(Noted::atNanos).orElse(answeredNanos), change, server));
         }
         new QuorumSets(story, change).tellHeard(answer, exchange);
         Noted made = versions.made();
@@ -259,30 +282,7 @@ public final class ReadStory {
         return last;
     }
 
-    /** A lease or a bound on staleness is only as good as the clock that measures it. */
-    private void tellClock() {
-        long atNanos = exchange.answeredNanos();
-        long errorNanos = Stamps.clock(server, atNanos, story.trace()).wall().errorAt(atNanos);
-        boolean needed = story.causes.ways().stream()
-                        .anyMatch(way -> way.clocks().contains(server))
-                || (story.causes.known()
-                        && story.strikes(0, atNanos).stream()
-                                .anyMatch(strike ->
-                                        strike.began().description().type() == FaultType.CLOCK));
-        if (needed && errorNanos != 0 && story.trace().events().hasNoted(Fact.Role.class)) {
-            story.add(new Copy.ClockError(atNanos, server, errorNanos));
-        }
-    }
 
-    /** A node that stops waiting for others says so. */
-    static void tellLoweredGuarantee(Operation operation, StoryBuilder story) {
-        Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
-                        && reason.node().equals(operation.servedBy())
-                        && reason.party().equals(reason.node()))
-                .findFirst()
-                .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
-    }
 
     /** An answer that missed nothing may show siblings, or the result of a wrong merge. */
     private void tellWithoutChange(List<Operation> blamed) {

@@ -86,7 +86,7 @@ final class RetryStory {
                 second.event().atNanos(), operation, second.node(), second.version(), true));
         story.goBackFrom(second.event());
         List<Operation> others = blamed.stream()
-                .filter(one -> one.ok() && !one.equals(operation) && !one.equals(answer))
+                .filter(one -> one.ok() && !one.equals(operation) && !one.equals(answer) && !answer.precedes(one))
                 .toList();
         StoryBuilder.last(others, 2).forEach(one -> story.add(result(one)));
         story.add(result(answer));

@@ -1,5 +1,11 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.explain.Change;
+
+import dev.anachron.explain.evidence.Exchange;
+
+import dev.anachron.base.Command;
+
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.explain.Step;
@@ -80,6 +86,9 @@ record UnnotedLosses(StoryBuilder story) {
 
     /** Tells the first objection of a node to another one's message, and the changes of an object that met there. */
     boolean tellMerge(String key, long sinceNanos, long untilNanos, Predicate<Reason> concerned) {
+        if (changes(key, untilNanos).anyMatch(one -> one.command() instanceof Command.Add)) {
+            return tellMergedAdditions(key, untilNanos);
+        }
         List<NodeId> nodes = story.part.shard().nodes();
         Optional<Reason> first = Reasons.between(story.trace(), sinceNanos, untilNanos).stream()
                 .filter(reason -> reason.kind() == Reason.Kind.REFUSES
@@ -93,6 +102,40 @@ record UnnotedLosses(StoryBuilder story) {
                     .forEach(one -> story.add(new Step.Acknowledged(one.returnedNanos(), one)));
         });
         return first.isPresent();
+    }
+
+    /** A merge of counts loses something only if each has an addition that the other lacks; returns whether it told one. */
+    boolean tellMergedAdditions(String key, long untilNanos) {
+        ChangeSpread.Meeting meeting = new ChangeSpread(changes(key, untilNanos).toList(), untilNanos, story.part)
+                .firstMeeting().orElse(null);
+        if (meeting == null) {
+            return false;
+        }
+        Optional<Reason> rule = Reasons.between(story.trace(), meeting.message().atNanos(), untilNanos).stream()
+                .filter(reason -> reason.cause() == meeting.message().number()
+                        && reason.kind() == Reason.Kind.REFUSES
+                        && reason.party().equals(meeting.message().from()))
+                .findFirst();
+        rule.ifPresent(reason -> {
+            story.add(RetryStory.result(meeting.held()));
+            story.add(RetryStory.result(meeting.brought()));
+            boolean heldLast = meeting.held().id() > meeting.brought().id();
+            tellUnreached(heldLast ? meeting.brought() : meeting.held(), heldLast ? meeting.held() : meeting.brought());
+            story.add(new Copy.Decided(reason.atNanos(), reason));
+        });
+        return rule.isPresent();
+    }
+
+    /** Tells that no chain of messages had led from a change to the node of an answer; returns whether that is so. */
+    boolean tellUnreached(Operation change, Operation answer) {
+        NodeId node = answer.servedBy();
+        long atNanos = Exchange.of(answer, story.trace()).answeredNanos();
+        if (node == null || !story.part.shard().nodes().contains(node)
+                || new ChangeSpread(List.of(change), atNanos, story.part).reached(node)) {
+            return false;
+        }
+        story.add(new Copy.Lacked(atNanos, Change.of(change), node));
+        return true;
     }
 
     private Optional<Operation> lastChange(String key, NodeId node, long untilNanos) {

@@ -14,11 +14,12 @@ public final class Reasons {
     private final List<Path.Refused> refusals = new ArrayList<>();
     private final List<Path.Waited> waits = new ArrayList<>();
 
-    /** The reasons that were given from one moment to another. */
+    /** The reasons for refusals and waits from one moment to another. */
     public static List<Reason> between(Trace trace, long fromNanos, long toNanos) {
         return trace.reasons().stream()
                 .dropWhile(reason -> reason.atNanos() < fromNanos)
                 .takeWhile(reason -> reason.atNanos() <= toNanos)
+                .filter(reason -> reason.kind() != Reason.Kind.ACTS)
                 .toList();
     }
 

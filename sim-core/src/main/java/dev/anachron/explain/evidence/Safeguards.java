@@ -22,7 +22,7 @@ public final class Safeguards {
                 .map(Reason::why)
                 .collect(Collectors.toCollection(TreeSet::new));
         return run.reasons().stream()
-                .filter(reason -> !theirs.contains(reason.why()))
+                .filter(reason -> reason.kind() != Reason.Kind.ACTS && !theirs.contains(reason.why()))
                 .findFirst()
                 .flatMap(reason -> input(reason, run)
                         .filter(own -> input(reason, other)

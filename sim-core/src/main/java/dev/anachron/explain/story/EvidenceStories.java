@@ -1,5 +1,13 @@
 package dev.anachron.explain.story;
 
+import dev.anachron.explain.Step;
+
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Path;
+
+import dev.anachron.check.measure.DoubleClaims;
+
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Change;
 import dev.anachron.explain.copy.ChangesStory;
@@ -94,19 +102,37 @@ final class EvidenceStories {
             return DivergenceStory.of(blamed.get(0), blamed.get(1), story);
         }
         List<Claim> special =
-                blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : ofLockOrWatch(blamed, story);
+                blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : subject.equals(DoubleClaims.NAME) ? ChangesStory.ofDoubleClaim(blamed, story) : ofLockOrWatch(blamed, story);
         if (!special.isEmpty()) {
             return special;
         }
         Optional<Operation> read = Proofs.wrongRead(blamed, story.part);
         if (read.isPresent()) {
             ForeignMarkers.of(read.get(), run).ifPresent(story::add);
-            return ReadStory.of(read.get(), blamed, story);
+            return showingFault(ReadStory.of(read.get(), blamed, story), verdict, story);
         }
         if (blamed.stream().anyMatch(one -> one.ok() && one.isRead() && one.servedBy() == null)) {
             return List.of(); // without its node, nothing is known about a read
         }
         return ofChanges(subject, blamed, verdict, story);
+    }
+
+    /** A fault may only have shifted the timing of the first breach. Then the largest one shows better what it did. */
+    private static List<Claim> showingFault(List<Claim> first, Verdict verdict, StoryBuilder story) {
+        Claims told = new Claims(first);
+        List<Operation> largest = verdict.largest().stream()
+                .flatMap(piece -> story.part.history().find(piece.operation()).stream())
+                .filter(one -> one.ok() && one.servedBy() != null)
+                .toList();
+        if (largest.size() != 2 || !told.has(Copy.Behind.class) || !told.has(Step.Fault.class) || hitsMessages(first)) {
+            return first;
+        }
+        List<Claim> other = ReadStory.of(largest.get(1), largest, new StoryBuilder(story.part, story.causes));
+        return hitsMessages(other) ? other : first;
+    }
+
+    private static boolean hitsMessages(List<Claim> story) {
+        return new Claims(story).all(Path.Messages.class).anyMatch(some -> some.fault() != null);
     }
 
     private static List<Claim> ofChanges(

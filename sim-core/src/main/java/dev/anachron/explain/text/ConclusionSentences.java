@@ -93,6 +93,11 @@ record ConclusionSentences(Notation say) {
         return ambiguous ? name + " (" + strike.description().label() + ")" : name;
     }
 
+    /** A sum does not show which of its additions is missing. */
+    static boolean isOneOfSum(Conclusion.Lost lost) {
+        return lost.remaining() != null && lost.change().command() instanceof Command.Add;
+    }
+
     private String lost(Conclusion.Lost lost) {
         Operation write = lost.change().operation();
         if (write == null) {
@@ -100,15 +105,17 @@ record ConclusionSentences(Notation say) {
                     + ", which had been committed.";
         }
         Value remaining = lost.remaining();
+        if (isOneOfSum(lost) && remaining != null) {
+            return "So at least one acknowledged addition was lost: in the end the store has "
+                    + Notation.value(write.command().key(), remaining) + ".";
+        }
         String end;
         if (remaining != null) {
             end = "in the end the store has "
                     + (remaining.equals(Value.NIL)
                             ? "no value of " + write.command().key()
                             : write.command().key() + " = " + Value.brief(remaining)
-                                    + (write.command() instanceof Command.Add
-                                            ? ", which lacks it or an equal addition"
-                                            : write.command() instanceof Command.Remove
+                                    + ( write.command() instanceof Command.Remove
                                                     ? ", with the item"
                                                     : ", without it"));
         } else if (!lost.left().isEmpty()) {
@@ -117,7 +124,7 @@ record ConclusionSentences(Notation say) {
                     + " it, and the cluster goes on without it";
         } else {
             end = write.command() instanceof Command.Delete
-                    ? "in the end no node has it, and what it had deleted is there again"
+                    ? "in the end the deleted value is there again"
                     : "in the end no node has it";
         }
         return "So " + write.command().text() + " was lost: " + say.name(write.client())
@@ -130,7 +137,7 @@ record ConclusionSentences(Notation say) {
         boolean found = !operation.value().equals(Value.NIL);
         if (conclusion instanceof Conclusion.Stale stale) {
             return "So " + client + " got "
-                    + (operation.isRead() ? "an old answer: " : "an answer without it: ")
+                    + (operation.isRead() ? "an old answer: " : "an answer that ignored an earlier change: ")
                     + say.change(stale.change()) + " had been "
                     + (stale.acknowledged() ? "acknowledged " : "committed ")
                     + SimTime.length(operation.invokedNanos() - stale.sinceNanos())
@@ -142,10 +149,12 @@ record ConclusionSentences(Notation say) {
                     + " had given up, and after " + say.name(late.missed().client())
                     + " had not found it.";
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
-            return "So the replicas still disagreed about " + key + ", "
+            return "So the replicas still disagreed about " + key + ", in reads that began at least "
                     + SimTime.length(diverged.quietNanos()) + " after its last change.";
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
             return "So one request took effect " + Notation.times(again.count()) + ".";
+        } else if (conclusion instanceof Conclusion.BothTook both) {
+            return "So both took " + key + ": " + checkedThenWrote(both) + ".";
         } else if (conclusion instanceof Conclusion.Apart) {
             return "So each was answered by a node that did not have the other.";
         } else if (conclusion instanceof Conclusion.Altered) {
@@ -190,6 +199,11 @@ record ConclusionSentences(Notation say) {
                         ? Notation.answer(operation, null) + ", which had been overwritten "
                         : "no value of " + key + ", which had been written ")
                 + SimTime.length(stalest.staleNanos()) + " before.";
+    }
+
+    String checkedThenWrote(Conclusion.BothTook both) {
+        return "checking and writing were two steps, and " + say.name(both.look().client())
+                + " looked before " + say.name(both.other().client()) + "'s write was done";
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {

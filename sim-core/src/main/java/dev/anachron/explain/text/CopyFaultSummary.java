@@ -1,5 +1,9 @@
 package dev.anachron.explain.text;
 
+
+import dev.anachron.explain.Copy;
+import dev.anachron.history.Operation;
+
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Path;
@@ -24,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyFaultSummary {
 
     private static final int FAULTS_AT_MOST = 3;
+    private static final List<FaultType> OF_NODES = List.of(FaultType.DISK, FaultType.CLOCK, FaultType.SLOWNESS, FaultType.BYZANTINE);
 
     private final Notation say;
     private final Claims story;
@@ -51,7 +56,13 @@ final class CopyFaultSummary {
                 story.first(Conclusion.Cause.class).map(Conclusion.Cause::ways).orElse(List.of());
         return ways.stream()
                 .filter(way -> ways.size() == 1 || way.faults().stream().anyMatch(this::isNamed))
-                .findFirst();
+                .findFirst()
+                .or(() -> ways.stream().filter(way -> way.faults().stream().allMatch(this::isTold)).findFirst());
+    }
+
+    private boolean isTold(FaultChanged strike) {
+        return story.all(Step.Fault.class).anyMatch(told -> told.event().equals(strike))
+                || story.all(Step.Processes.class).anyMatch(some -> some.fault() == strike.fault());
     }
 
     private boolean isNamed(FaultChanged strike) {
@@ -72,24 +83,41 @@ final class CopyFaultSummary {
             return mechanism;
         }
         return mechanism
-                + (others.size() == 1 ? "; the trigger was " : "; the triggers were ")
+                + (others.size() == 1 ? ". The trigger was " : ". The triggers were ")
                 + (others.size() > FAULTS_AT_MOST ? "several faults" : Enumerations.all(others));
     }
 
     private String fault(FaultChanged strike) {
         return "the " + strike.description().type().noun()
                 + story.all(Step.Processes.class)
-                        .filter(some -> some.fault() == strike.fault()
-                                && some.nodes().size() == 1
-                                && some.atNanos() == strike.atNanos())
+                        .filter(some -> some.fault() == strike.fault() && some.atNanos() == strike.atNanos())
+                        .map(Step.Processes::nodes)
                         .findFirst()
-                        .map(some -> " of " + say.names(some.nodes()))
+                        .or(() -> Optional.of(strike.description().parties())
+                                .filter(unused -> OF_NODES.contains(strike.description().type())))
+                        .filter(nodes -> nodes.size() == 1)
+                        .map(nodes -> " of " + say.names(nodes))
                         .orElse("");
     }
 
     /** What kept messages from arriving in time, in brackets; empty if the story has nothing. */
     String obstacle() {
         return messages().map(clause -> " (" + clause + ")").orElse("");
+    }
+
+    /** The same as a further sentence, without its full stop. */
+    String obstacleSentence() {
+        return messages().map(clause -> ". Before that, " + clause).orElse("");
+    }
+
+    /** The rule by which a node served an operation, as a clause. */
+    Optional<String> rule(Operation operation) {
+        return story.all(Copy.Rule.class)
+                .filter(rule -> rule.reason().party().equals(operation.client())
+                        && rule.atNanos() >= operation.invokedNanos()
+                        && rule.atNanos() <= operation.returnedNanos())
+                .findFirst()
+                .map(new CopySentences(say)::rule);
     }
 
     /** The same as a clause. */

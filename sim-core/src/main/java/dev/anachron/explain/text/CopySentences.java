@@ -18,8 +18,7 @@ record CopySentences(Notation say) {
         if (copy instanceof Copy.Made made) {
             return made(made.change(), made.noted());
         } else if (copy instanceof Copy.Holders holders) {
-            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had "
-                    + say.change(holders.change()) + " then"
+            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had " + (holders.change().command() instanceof Command.Write ? say.change(holders.change()) : say.own(holders.change())) + " then"
                     + (holders.without().isEmpty()
                             ? "."
                             : ", " + say.names(holders.without()) + " did not.");
@@ -46,6 +45,10 @@ record CopySentences(Notation say) {
             return "Since " + say.own(unsaved.operation()) + ", " + say.name(unsaved.node())
                     + " had saved nothing to its disk"
                     + (unsaved.silent() ? " and sent nothing to another node." : ".");
+        } else if (copy instanceof Copy.Rule rule) {
+            return rule(rule) + ".";
+        } else if (copy instanceof Copy.Unflushed lost) {
+            return say.names(lost.nodes()) + " had not yet flushed " + say.own(lost.change()) + " to disk.";
         } else if (copy instanceof Copy.Decided decided) {
             return Notation.capitalised(decision(decided)) + ".";
         } else if (copy instanceof Copy.ElectedWithout without) {
@@ -65,8 +68,9 @@ record CopySentences(Notation say) {
                     + replaced.by().command().text()
                     + (itself ? ", which had been made without it." : ", which did not.");
         } else if (copy instanceof Copy.InPlace other) {
-            return say.name(other.noted().node()) + " committed another entry in that place: "
-                    + Notation.content((Fact.Apply) other.noted().fact()) + ".";
+            Command instead = ((Fact.Apply) other.noted().fact()).command();
+            return say.name(other.noted().node()) + " committed another entry in that place"
+                    + (instead == null ? "." : ": " + instead.text() + ".");
         } else if (copy instanceof Copy.Older older) {
             NodeId from = older.from();
             String write =
@@ -112,9 +116,9 @@ record CopySentences(Notation say) {
                             + lacked
                     : "When " + nodes + " started again, " + lacked;
         } else if (noted.fact() instanceof Fact.Stored) {
-            return nodes
-                    + (gone.change().command() instanceof Command.Delete ? " forgot " : " dropped ")
-                    + say.change(gone.change()) + ".";
+            return nodes + (gone.change().command() instanceof Command.Delete deletion
+                    ? " had deleted " + deletion.key() + ", and kept no record of that (no tombstone)."
+                    : " dropped " + say.change(gone.change()) + ".");
         }
         String entry = say.entry(gone.change().version());
         if (noted.fact() instanceof Fact.Truncate) {
@@ -143,4 +147,8 @@ record CopySentences(Notation say) {
                 + say.name(decided.reason().party()) + ", " + decided.reason().why();
     }
 
+
+    String rule(Copy.Rule rule) {
+        return say.name(rule.reason().node()) + " " + rule.reason().why();
+    }
 }

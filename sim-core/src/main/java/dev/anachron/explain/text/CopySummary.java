@@ -36,6 +36,7 @@ record CopySummary(Notation say) implements Summary {
         // A decision explains more than a loss, and a loss more than the lack that follows it.
         return new RequestSummary(say, claims, faults)
                 .cause()
+                .or(() -> claims.first(Conclusion.BothTook.class).map(new ConclusionSentences(say)::checkedThenWrote))
                 .or(versions::conflict)
                 .or(replication::loss)
                 .or(versions::quorum)
@@ -51,7 +52,9 @@ record CopySummary(Notation say) implements Summary {
         } else if (conclusion instanceof Conclusion.Lost lost) {
             return lost.change().operation() == null
                     ? "a new leader lacked an entry that had been committed"
-                    : say.own(lost.change()) + " was acknowledged and then lost";
+                    : (ConclusionSentences.isOneOfSum(lost) ? "an addition" : say.own(lost.change())) + " was acknowledged and then lost";
+        } else if (conclusion instanceof Conclusion.BothTook both) {
+            return say.names(List.of(both.other().client(), both.operation().client())) + " both took " + both.operation().command().key();
         } else if (conclusion instanceof Conclusion.Apart apart) {
             return say.own(apart.other()) + " and " + say.own(apart.operation())
                     + " were each answered as if the other had not happened";
@@ -86,10 +89,8 @@ record CopySummary(Notation say) implements Summary {
 
     private String stale(Conclusion.Stale stale, Operation answer) {
         Command missed = stale.change().command();
-        return got(answer, missed == null ? null : MissedChange.item(missed)) + " although "
-                + (missed == null ? "a newer value" : say.own(stale.change())) + " had been "
-                + (stale.acknowledged() ? "acknowledged " : "committed ")
-                + SimTime.length(answer.invokedNanos() - stale.sinceNanos()) + " earlier";
+        return got(answer, missed == null ? null : MissedChange.item(missed)) + " after " + (missed == null ? "a newer value" : say.own(stale.change()))
+                + (stale.acknowledged() ? " was acknowledged" : " was committed");
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 /** Names the faults that other runs have confirmed as the cause of a story. */
 record FaultSummary(Notation say) implements Summary {
     private static final int FAULTS_AT_MOST = 3;
-    private static final int LETTERS_AT_MOST = 70;
 
     @Override
     public Optional<String> outcome(List<Claim> story) {
@@ -32,26 +31,11 @@ record FaultSummary(Notation say) implements Summary {
                 .map(Enumerations::all);
     }
 
-    /** A clause about a mechanism, with the faults that led to it: by their labels, or by their kinds if those are long. */
+    /** A clause about a mechanism, with the faults that led to it in a further sentence. */
     String appendedTo(String mechanism, Claims story) {
-        List<String> labels = names(story, strike -> strike.description().label());
-        List<String> names = String.join("", labels).length() > LETTERS_AT_MOST
-                ? names(story, strike -> strike.description().type().noun())
-                : labels;
-        return names.isEmpty()
-                ? mechanism
-                : mechanism + (labels.size() == 1 ? " (fault: " : " (faults: ")
-                        + Enumerations.first(FAULTS_AT_MOST, names) + ")";
+        return new CopyFaultSummary(say, story).withOthers(mechanism);
     }
 
-    private List<String> names(Claims story, Function<FaultChanged, String> name) {
-        return way(story)
-                .flatMap(way -> Stream.concat(
-                        way.clocks().stream().map(node -> "wrong clock of " + say.name(node)),
-                        way.faults().stream().map(name)))
-                .distinct()
-                .toList();
-    }
 
     private static Stream<Conclusion.Cause.Way> way(Claims story) {
         return story.all(Conclusion.Cause.class)

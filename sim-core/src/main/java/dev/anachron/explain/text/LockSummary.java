@@ -1,5 +1,10 @@
 package dev.anachron.explain.text;
 
+
+import dev.anachron.explain.Copy;
+import dev.anachron.trace.FaultType;
+import dev.anachron.explain.Stamp;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -49,18 +54,19 @@ record LockSummary(Notation say) implements Summary {
     @Override
     public Optional<String> cause(List<Claim> claims) {
         Claims story = new Claims(claims);
+        CopyFaultSummary faults = new CopyFaultSummary(say, story);
         return story.first(CoordinationClaim.Forgotten.class)
                 .map(two -> "the restarted lock service had forgotten that "
                         + new CoordinationSentences(say).holder(two.given()) + " held the lock")
                 .or(() -> story.first(Step.SentUnderLock.class)
                         .map(sent -> Stream.concat(
-                                        loss(sent, story).stream(), storage(story).stream())
-                                .collect(Collectors.joining("; "))))
-                .map(mechanism -> new FaultSummary(say).appendedTo(mechanism, story));
+                                        loss(sent, story, faults).stream(), storage(story).stream())
+                                .collect(Collectors.joining(", and "))))
+                .map(faults::withOthers);
     }
 
     /** How the writer lost its lock. */
-    private Optional<String> loss(Step.SentUnderLock sent, Claims story) {
+    private Optional<String> loss(Step.SentUnderLock sent, Claims story, CopyFaultSummary faults) {
         String client = say.name(sent.operation().client());
         List<Noted> own = story.all(Step.Stated.class)
                 .map(Step.Stated::noted)
@@ -71,6 +77,12 @@ record LockSummary(Notation say) implements Summary {
             return story.first(CoordinationClaim.WrongRelease.class)
                     .map(wrong -> say.name(wrong.client()) + "'s release with another token freed "
                             + client + "'s lock");
+        }
+        Optional<Copy.ClockError> fast = story.first(Copy.ClockError.class).filter(clock -> clock.errorNanos() > 0);
+        if (fast.isPresent()) {
+            faults.mention(FaultType.CLOCK);
+            return Optional.of("the clock of " + say.name(fast.get().node()) + " was " + Stamp.error(fast.get().errorNanos())
+                    + " when it ended " + client + "'s lease");
         }
         String how = ((Fact.Lease) own.get(1).fact()).change() == Fact.Lease.Change.EXPIRED
                 ? "'s lease expired after "
@@ -83,10 +95,12 @@ record LockSummary(Notation say) implements Summary {
 
     private Optional<String> storage(Claims story) {
         return story.first(Step.TakenLate.class)
-                .map(late -> say.name(late.noted().node())
-                        + (late.newer() == null
-                                ? " accepted the write, having taken no newer token yet"
-                                : " accepted the old token after a newer one"))
+                .map(late -> "the storage " +  story.all(Copy.Rule.class)
+                        .filter(rule -> rule.reason().cause() == late.noted().cause())
+                        .findFirst()
+                        .map(new CopySentences(say)::rule)
+                        .orElse(say.name(late.noted().node())
+                                + (late.newer() == null ? " accepted the write" : " accepted the old token after a newer one")))
                 .or(() -> story.first(NodeClaim.Refusal.class)
                         .map(refusal -> say.name(refusal.reason().node()) + " said that "
                                 + refusal.reason().why()));

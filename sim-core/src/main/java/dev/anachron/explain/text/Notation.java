@@ -98,9 +98,14 @@ final class Notation {
         String key = read.command().key();
         List<Value> items = Value.items(read.value());
         return items.size() <= Value.FEW_ITEMS || item == null
-                ? key + " = " + Value.brief(read.value())
+                ? value(key, read.value())
                 : key + " (" + items.size() + " items)"
                         + (items.contains(item) ? " with " : " without ") + item.text();
+    }
+
+    /** {@code x = 7}, or {@code no value of x}. */
+    static String value(String key, Value value) {
+        return value.equals(Value.NIL) ? "no value of " + key : key + " = " + Value.brief(value);
     }
 
     /** {@code the partition at 2.000 s}. */

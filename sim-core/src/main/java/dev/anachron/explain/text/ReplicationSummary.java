@@ -40,11 +40,23 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     Optional<String> lag() {
         return story.first(Step.ForeignMarker.class)
                 .map(this::marker)
+                .or(this::byRule)
                 .or(() -> story.first(Copy.Behind.class).map(this::behind))
                 .or(() -> story.first(Copy.Lacked.class).map(this::lacked))
                 .or(faults::messages)
                 .or(this::source)
                 .or(this::separately);
+    }
+
+    private Optional<String> byRule() {
+        return story.first(Step.Answered.class)
+                .filter(unused -> story.has(Copy.Behind.class) || story.has(Copy.Lacked.class))
+                .flatMap(answered -> faults.rule(answered.operation()).or(this::ruleOfWriter))
+                .map(rule -> rule + faults.obstacleSentence());
+    }
+
+    private Optional<String> ruleOfWriter() {
+        return story.first(Step.Acknowledged.class).flatMap(told -> faults.rule(told.operation()));
     }
 
     private String unaware(Step.Unaware unaware) {
@@ -116,8 +128,9 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     }
 
     private String failover(Copy.ElectedWithout without) {
-        return acknowledged()
-                .map(early -> early + ", and " + tookOver(without))
+        return ruleOfWriter()
+                .map(rule -> rule + ". Then " + say.name(without.node()) + " took over without the write")
+                .or(() -> acknowledged().map(early -> early + ". Then " + tookOver(without)))
                 .orElseGet(() -> say.name(without.node())
                         + " took over with a log that lacked the write" + faults.obstacle());
     }

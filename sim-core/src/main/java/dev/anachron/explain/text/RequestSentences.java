@@ -27,9 +27,8 @@ record RequestSentences(Notation say) {
                     + say.names(believed.nodes()) + ", and believed " + replies(believed) + ".";
         }
         Copy.Contradicted late = (Copy.Contradicted) claim;
-        return "The honest answer of " + say.names(late.nodes()) + ", "
-                + answer(operation, late.value()) + ", came "
-                + SimTime.length(late.atNanos() - operation.returnedNanos()) + " too late.";
+        return client + " had not waited for the honest " + say.names(late.nodes()) + ", which gave "
+                + answer(operation, late.value()) + ".";
     }
 
     static String replies(Copy.Believed believed) {
@@ -41,6 +40,6 @@ record RequestSentences(Notation say) {
     }
 
     private static String answer(Operation operation, Value value) {
-        return (operation.isRead() ? operation.command().key() + " = " : "") + Value.brief(value);
+        return operation.isRead() ? Notation.value(operation.command().key(), value) : Value.brief(value);
     }
 }

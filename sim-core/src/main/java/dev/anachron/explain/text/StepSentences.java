@@ -71,8 +71,7 @@ record StepSentences(Notation say) {
         } else if (step instanceof Step.Asked asked) {
             String began = SimTime.moment(operation.invokedNanos());
             NodeId server = asked.server();
-            return client + " asked " + (server == null ? "" : say.name(server) + " ") + "for "
-                    + (operation.isRead() ? key : operation.command().text())
+            return client + " asked " + (server == null ? "" : say.name(server) + " ") + (operation.isRead() ? "for " + key : "to " + operation.command().text())
                     + (began.equals(SimTime.moment(asked.atNanos()))
                             ? ""
                             : ", in " + (operation.isRead() ? "a read" : "an operation")
@@ -104,15 +103,15 @@ record StepSentences(Notation say) {
             return say.name(late.noted().node())
                     + " took " + client + "'s write"
                     + (newer == null
-                            ? ": it had not taken a write with a newer token yet."
+                            ? "."
                             : ", although it had already taken "
                                     + Notation.content((Fact.Apply) newer.fact()) + ".");
         } else if (step instanceof Step.Completed done) {
             return done.number() > 0
                     ? "T" + done.number() + " (" + client + ") committed at "
                             + say.name(done.server()) + ": " + operation.value().text() + "."
-                    : say.name(done.server()) + " answered " + say.own(operation) + " with "
-                            + Value.brief(operation.value()) + ".";
+                    : client + " got " + Value.brief(operation.value()) + " from " + say.name(done.server())
+                            + " for its " + operation.command().text() + ".";
         }
         return client + " was told that " + operation.command().text()
                 + (operation.value().equals(Value.of(false))
@@ -139,8 +138,7 @@ record StepSentences(Notation say) {
     private String answered(Step.Answered answered, Operation operation) {
         String server = say.name(answered.server());
         if (!operation.isRead()) {
-            return server + " answered " + operation.command().text() + " → "
-                    + Value.brief(operation.value()) + ".";
+            return server + (operation.command().answers() ? " answered " + Value.brief(operation.value()) + "." : " answered that it was done.");
         }
         String answer = "that " + operation.command().key() + " had no value";
         if (found(operation)) {
@@ -177,7 +175,7 @@ record StepSentences(Notation say) {
     private String disturbed(Delivered message, long sentNanos) {
         Disturbance disturbance = message.disturbance();
         Effect effect = disturbance == null ? null : disturbance.effect();
-        String what = say.name(message.to()) + " took up "
+        String what = say.name(message.to()) + " handled "
                 + (effect == Effect.DUPLICATED ? "a copy of " : "") + say.name(message.from())
                 + "'s " + message.message().type();
         if (effect == Effect.DUPLICATED || effect == Effect.ALTERED) {

@@ -42,11 +42,16 @@ record VersionSentences(Notation say) {
         return say.name(stamp.node()) + " gave " + write(stamp) + " the " + noun(stamp) + " "
                 + stamp.text(stamp)
                 + (!stamp.byClock()
-                        ? "."
+                        ? (isAboveSlowClock(stamp) ? "; its clock, which was " + stamp.error() + ", showed even less." : ".")
                         : " by its clock"
                                 + (stamp.errorNanos() == 0
                                         ? "."
                                         : ", which was " + stamp.error() + "."));
+    }
+
+    private static boolean isAboveSlowClock(Stamp stamp) {
+        return stamp.isTime() && stamp.errorNanos() < 0
+                && stamp.atNanos() + stamp.errorNanos() < stamp.version().position() * stamp.unitNanos();
     }
 
     private String outnumbered(Copy.Outnumbered lost, Stamp winner, Stamp loser) {
@@ -56,8 +61,7 @@ record VersionSentences(Notation say) {
                 + write(loser)
                 + (winner.version().position() == loser.version().position()
                         ? ": both had the " + noun(winner) + " " + winner.text(winner)
-                        : ": its " + noun(winner) + " " + winner.text(loser) + " is greater than "
-                                + loser.text(winner))
+                        : ": the greater " + noun(winner) + " wins, and " + winner.text(loser) + " is greater than " + loser.text(winner))
                 + ".";
     }
 

@@ -92,8 +92,7 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
         }
         boolean earlier = winner.atNanos() < loser.atNanos();
         String result = say.name(winner.client()) + (earlier ? "'s earlier " : "'s ")
-                + winner.command().text() + " had the greater " + noun + " (" + winner.text(loser)
-                + " against " + loser.text(winner) + ") and won";
+                + winner.command().text() + " had the greater " + noun + " and won";
         Stamp wrong = winner.errorNanos() > -loser.errorNanos() ? winner : loser;
         if (earlier && winner.isTime() && winner.errorNanos() > loser.errorNanos()) {
             faults.mention(FaultType.CLOCK);
@@ -163,8 +162,7 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
         }
         return sets
                 + faults.loweredGuarantee()
-                        .or(() -> faults.messages().map(clause -> ", and " + clause))
-                        .orElse("");
+                        .orElseGet(() -> " (R + W ≤ N)" + faults.obstacleSentence());
     }
 
     private String partial(Copy.Holders then, Copy.Heard read) {

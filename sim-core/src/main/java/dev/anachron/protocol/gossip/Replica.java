@@ -1,5 +1,7 @@
 package dev.anachron.protocol.gossip;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -104,6 +106,9 @@ final class Replica implements Node {
         Command command = request.command();
         String key = command.key();
         Own same = latest.get(request.client());
+        if (out.keepsLog()) {
+            RuleLog.note(out, request.client(), "shared changes only by gossip, every " + SimTime.length(everyNanos));
+        }
         if (command.readsOnly()) {
             Version version = kept.newest(key);
             out.note(new Fact.Served(request.client(), request.serial(), Fact.Served.OWN_COPY));

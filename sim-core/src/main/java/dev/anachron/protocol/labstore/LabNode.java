@@ -1,5 +1,7 @@
 package dev.anachron.protocol.labstore;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -240,6 +242,9 @@ final class LabNode implements Node {
         boolean forgets =
                 command instanceof Command.Delete && !repairs.contains(Repair.DELETES_ARE_SENT);
         data = forgets ? data.without(command.key()) : data.after(command, version);
+        if (forgets) {
+            RuleLog.note(out, request.client(), "sent the others only its remaining data, and no deletions");
+        }
         Value after = data.get(command.key()).value();
         out.note(new Fact.Written(version, request.client(), command, after, madeOf));
         out.note(new Fact.Stored(version, Holding.TAKEN));

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.lock;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -175,6 +177,10 @@ final class LockService implements Node {
         if (!hold.given) {
             hold.given = true;
             out.note(new Fact.Lease(hold.lock, hold.client, hold.token, Change.GIVEN));
+            if (out.keepsLog()) {
+                RuleLog.note(out, hold.client, "gave leases of " + SimTime.length(leaseNanos)
+                        + (LockProtocol.goesByWallClock(context) ? " by its wall clock" : ""));
+            }
         }
         Request request = hold.waiting;
         if (request != null) {

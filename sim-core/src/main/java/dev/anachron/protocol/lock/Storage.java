@@ -1,5 +1,7 @@
 package dev.anachron.protocol.lock;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -106,6 +108,8 @@ final class Storage implements Node {
     }
 
     private void change(Request request, Outbox out) {
+        RuleLog.note(out, request.client(), LockProtocol.fences(context)
+                ? "had seen no newer token yet" : "checked no tokens (no fencing)");
         changes++;
         Version version = new Version(EPOCH, changes);
         Command command = request.command();

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.multiprimary;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -115,6 +117,9 @@ final class Primary implements Node {
             out.save(change);
             take(change, out);
             sayIfLost(request.client(), change, out);
+            if (command.answers()) {
+                RuleLog.note(out, request.client(), "decided from its own copy, without asking the other primaries");
+            }
             context.peers().forEach(peer -> out.send(peer, new Changes(List.of(change))));
             answer(request, change, out);
         } else if (same.serial() == request.serial()) {

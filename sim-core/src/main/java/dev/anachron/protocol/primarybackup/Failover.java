@@ -1,5 +1,7 @@
 package dev.anachron.protocol.primarybackup;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Promise;
@@ -38,6 +40,7 @@ final class Failover {
             return;
         }
         if (replica.rules.failover() == Rules.Failover.ALONE) {
+            RuleLog.note(out, replica.self(), "no longer heard the primary, and promoted itself without asking another node");
             lead(replica.epoch() + 1, out);
             return;
         }
@@ -85,6 +88,9 @@ final class Failover {
     }
 
     private void promote(Candidate candidate, NodeId chosen, Outbox out) {
+        if (replica.has(Bug.PROMOTE_LONGEST_LOG)) {
+            RuleLog.note(out, chosen, "chose the longest log for promotion, whatever the epoch of its last entry");
+        }
         if (chosen.equals(replica.self())) {
             lead(candidate.epoch(), out);
         } else {

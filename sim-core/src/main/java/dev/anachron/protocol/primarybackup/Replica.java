@@ -1,5 +1,7 @@
 package dev.anachron.protocol.primarybackup;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -318,6 +320,9 @@ final class Replica {
             SessionStore.Session session = state.session(change.client());
             if (request != null && session != null && session.serial() == request.serial()) {
                 reasons.acknowledges(primary, out);
+                if (rules.waitsFor() == Rules.Wait.ASYNC && primary.size() > 0) {
+                    RuleLog.note(out, request.client(), "answered without waiting for a backup (asynchronous replication)");
+                }
                 answer(request, session, out);
             }
         }

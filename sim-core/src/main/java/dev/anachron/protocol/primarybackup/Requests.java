@@ -1,5 +1,8 @@
 package dev.anachron.protocol.primarybackup;
 
+import dev.anachron.spi.internal.RuleLog;
+import dev.anachron.base.SimTime;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -104,6 +107,9 @@ final class Requests {
     private void onRead(Request request, Outbox out) {
         Version applied = replica.applied();
         if (hasSeen(request.atLeast())) {
+            if (out.keepsLog()) {
+                noteRule(request, out);
+            }
             answer(request, out);
         } else if (isAbandoned(request.atLeast())) {
             Abandoned why = new Abandoned(request.atLeast());
@@ -142,5 +148,17 @@ final class Requests {
         out.note(new Fact.Served(
                 request.client(), request.serial(), new Basis(primary, replica.epoch(), applied)));
         out.reply(request, request.done(cell.value(), cell.version(), applied));
+    }
+
+    /** Says why the answer to a read may be old. */
+    private void noteRule(Request read, Outbox out) {
+        long applied = replica.applied().position();
+        if (read.atLeast().position() > applied) {
+            RuleLog.note(out, read.client(), "compared the session's token with the furthest entry that it had received, not with what it had applied");
+        } else if (!replica.log.has(read.atLeast())) {
+            RuleLog.note(out, read.client(), "compared the session's token by its position alone, without its epoch");
+        } else if (replica.role() instanceof Backup && replica.rules.replayNanos() > 0 && applied < replica.log.lastPosition()) {
+            RuleLog.note(out, read.client(), "executed each entry " + SimTime.length(replica.rules.replayNanos()) + " after receiving it");
+        }
     }
 }

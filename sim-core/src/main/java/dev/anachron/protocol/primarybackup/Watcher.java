@@ -1,5 +1,7 @@
 package dev.anachron.protocol.primarybackup;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -237,6 +239,9 @@ final class Watcher implements Node {
         }
         NodeId chosen = choose();
         if (chosen != null) {
+            if (rules.promotes() == Rules.Promotes.FIRST) {
+                RuleLog.note(out, chosen, "promoted the first replica that it heard, without comparing logs");
+            }
             NodeId old = primary;
             follow(agreedEpoch, chosen, out);
             others.forEach(other -> out.send(other, new Appoint(epoch, chosen)));

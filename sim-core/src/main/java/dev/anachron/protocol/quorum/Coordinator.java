@@ -1,5 +1,7 @@
 package dev.anachron.protocol.quorum;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -202,6 +204,9 @@ final class Coordinator {
         out.note(new Fact.Written(
                 version, round.request.client(), command, value, newest.changed()));
         List<NodeId> chosen = chosen(round.replicas, rules.writesTo(), need);
+        if (chosen.size() < round.replicas.size()) {
+            RuleLog.note(out, round.ticket.client(), "sent each write only to a write quorum, not to all replicas");
+        }
         if (!chosen.contains(context.self())) {
             replica.remember(
                     version.position(), out); // a replica remembers the number with the cell

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.raft;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.raft.RaftMessage.AppendEntries;
@@ -62,13 +64,19 @@ final class CopyReads {
      * before a majority had it.
      */
     private boolean isLost(Version seen) {
-        RaftLog log = server.log;
-        return seen.position() > log.base().position()
-                && seen.position() <= server.replica.applied().position()
-                && !server.rules.isSame(seen, log.termAt(seen.position()));
+        return isComparable(seen) && !server.rules.isSame(seen, server.log.termAt(seen.position()));
+    }
+
+    private boolean isComparable(Version seen) {
+        return seen.position() > server.log.base().position()
+                && seen.position() <= server.replica.applied().position();
     }
 
     private void answer(Request request, Outbox out) {
+        Version seen = request.atLeast();
+        if (isComparable(seen) && seen.epoch() != server.log.termAt(seen.position())) {
+            RuleLog.note(out, request.client(), "compared the session's token by its index alone, without its term");
+        }
         if (request.level().equals(ConsistencyLevel.BOUNDED)) {
             onBoundedRead(request, out);
         } else {

@@ -139,6 +139,8 @@ final class VersionRows {
                     claim,
                     gone.nodes(),
                     gone.event() instanceof Noted ? "forgotten" : "not on disk");
+        } else if (claim instanceof Copy.Rule) {
+            return message(claim, null);
         } else if (claim instanceof Copy.Unsaved unsaved) {
             return gone(claim, List.of(unsaved.node()), "crashed");
         } else if (claim instanceof Copy.Decided decided) {

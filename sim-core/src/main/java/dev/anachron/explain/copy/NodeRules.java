@@ -1,0 +1,72 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.trace.FaultType;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.history.Operation;
+import java.util.Optional;
+import java.util.function.Predicate;
+import dev.anachron.trace.Span;
+import dev.anachron.explain.builder.StoryBuilder;
+
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.trace.Reason;
+
+/** Tells by which rules and clocks nodes acted. */
+public record NodeRules(StoryBuilder story) {
+
+    /** The rule by which the node of an operation served it. */
+    Optional<Reason> of(Operation operation) {
+        return last(operation.returnedNanos(), rule -> rule.atNanos() >= operation.invokedNanos()
+                && rule.node().equals(operation.servedBy()) && rule.party().equals(operation.client()));
+    }
+
+    void tell(Reason rule) {
+        story.add(new Copy.Rule(rule.atNanos(), rule));
+    }
+
+    /** Tells the rule of the handler that noted a fact. */
+    public void tellRuleOf(Noted noted) {
+        last(noted.atNanos(), rule -> rule.cause() == noted.cause()).ifPresent(this::tell);
+    }
+
+    /** Tells the rule by which a leader was chosen. */
+    void tellChoice(Noted election) {
+        long sinceNanos = story.timeline().leaderships().stream()
+                .mapToLong(Span::fromNanos)
+                .filter(nanos -> nanos < election.atNanos())
+                .max()
+                .orElse(0);
+        last(election.atNanos(), rule -> rule.atNanos() > sinceNanos && rule.party().equals(election.node()))
+                .ifPresent(this::tell);
+    }
+
+    private Optional<Reason> last(long untilNanos, Predicate<Reason> wanted) {
+        return story.trace().reasons().stream()
+                .takeWhile(reason -> reason.atNanos() <= untilNanos)
+                .filter(reason -> reason.kind() == Reason.Kind.ACTS && wanted.test(reason))
+                .reduce((one, later) -> later);
+    }
+
+    /** A node that stops waiting for others says so. */
+    void tellLoweredGuarantee(Operation operation) {
+        Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                        && reason.node().equals(operation.servedBy())
+                        && reason.party().equals(reason.node()))
+                .findFirst()
+                .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
+    }
+
+    /** A lease or a bound on staleness is only as good as the clock that measures it. */
+    public void tellClock(NodeId node, long atNanos) {
+        long errorNanos = Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
+        boolean needed = story.causes.ways().stream().anyMatch(way -> way.clocks().contains(node))
+                || (story.causes.known() && story.strikes(0, atNanos).stream()
+                        .anyMatch(strike -> strike.began().description().type() == FaultType.CLOCK));
+        if (needed && errorNanos != 0) {
+            story.add(new Copy.ClockError(atNanos, node, errorNanos));
+        }
+    }
+}
