@@ -1,5 +1,9 @@
 package dev.anachron.audit;
 
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.FaultType;
+import java.util.List;
+
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
@@ -87,9 +91,24 @@ record LogAuditor(ConsensusAuditor trace) {
                                 && one.atNanos() <= claim.crashNanos()
                                 && committed(one) >= version.position());
         return saved == claim.saved()
+ && hasItsFault(claim)
                 && answered
                 && trace.crashed(stored.node(), claim.crashNanos(), claim.crashNanos() + 1)
                 && recovered(stored.node(), claim.crashNanos()) < version.position();
+    }
+
+    private boolean hasItsFault(Forgot claim) {
+        NodeId node = claim.noted().node();
+        List<FaultChanged> powerCuts = trace.all(FaultChanged.class)
+                .filter(one -> claim.saved() && one.description().type() == FaultType.POWER_CUT
+                        && trace.all(ProcessChanged.class).anyMatch(crash -> crash.fault() == one.fault()
+                                && crash.change() == ProcessChanged.Change.CRASHED
+                                && crash.node().equals(node) && crash.atNanos() == claim.crashNanos()))
+                .toList();
+        FaultChanged fault = claim.fault();
+        return fault == null ? powerCuts.isEmpty()
+                : powerCuts.contains(fault) || (claim.saved() && trace.auditor().isInTrace(fault)
+                        && fault.description().type() == FaultType.DISK && fault.description().parties().contains(node));
     }
 
     /** The last index that a node found at its next start. */

@@ -188,11 +188,7 @@ record VoteAuditor(ConsensusAuditor trace) {
                         || ballots.values().stream()
                                 .allMatch(
                                         some -> some.size() <= claim.acceptors().size()))
-                && claim.upon()
-                        .equals(input(claim.noted())
-                                .filter(one -> trace.nodes().contains(one.from()))
-                                .map(one -> one.message().type())
-                                .orElse(""));
+                ;
     }
 
     boolean isTrue(Proposed claim) {

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
@@ -92,8 +94,9 @@ public sealed interface ConsensusClaim extends Claim {
      * A node stored and acknowledged an entry or a snapshot, and did not have it after a crash.
      *
      * @param saved whether it had written it to its disk
+     * @param fault for saved data, the last fault that had damaged that disk, or else the power cut; null for none
      */
-    record Forgot(long atNanos, Noted noted, boolean saved, long crashNanos)
+    record Forgot(long atNanos, Noted noted, boolean saved, long crashNanos, @Nullable FaultChanged fault)
             implements ConsensusClaim, Decision {}
 
     /**
@@ -136,11 +139,9 @@ public sealed interface ConsensusClaim extends Claim {
 
     /**
      * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
-     *
-     * @param upon the type of the message that the node was handling; empty for none
      */
     record Quorum(
-            long atNanos, Noted noted, String upon, long ballot, List<NodeId> acceptors, int nodes)
+            long atNanos, Noted noted,  long ballot, List<NodeId> acceptors, int nodes)
             implements ConsensusClaim, Decision {
         public boolean byMinority() {
             return 2 * acceptors.size() <= nodes;

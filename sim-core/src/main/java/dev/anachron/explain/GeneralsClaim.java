@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.spi.Fact;
+import java.util.Optional;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.OralMessage;
 
@@ -51,8 +54,26 @@ public sealed interface GeneralsClaim extends Claim {
             List<Delivered> reports,
             List<NodeId> silent,
             long late,
-            boolean deeper)
-            implements GeneralsClaim {}
+            boolean deeper) implements GeneralsClaim {
+        public int voices() {
+            return reports.size() + silent.size();
+        }
+
+        public Optional<Described> majority() {
+            List<Described> plans = reports.stream().map(report -> plan(report.message())).toList();
+            return plans.stream().filter(one -> 2 * plans.stream().filter(one::equals).count() > voices()).findFirst();
+        }
+
+        public Fact.Chosen chosen() {
+            return (Fact.Chosen) decision.fact();
+        }
+
+        /** Whether he decided on what the commander had told him. */
+        public boolean obeyed() {
+            return reports.stream().map(report -> (OralMessage) report.message())
+                    .anyMatch(order -> order.path().size() == 1 && order.plan().equals(chosen().value()));
+        }
+    }
 
     static Described plan(Message order) {
         return ((OralMessage) order).plan();

@@ -45,20 +45,17 @@ public final class FactStory {
 
     /** Tells of some facts; the last one broke the invariant. */
     public static List<Claim> of(List<Noted> shown, StoryBuilder story) {
-        long endNanos = shown.stream().mapToLong(Noted::atNanos).max().orElseThrow();
-        Noted first = shown.get(0);
         Noted last = shown.get(shown.size() - 1);
-        boolean disagree = shown.size() == 2
-                && shown.stream()
-                        .allMatch(noted -> noted.fact() instanceof Fact.Chosen
-                                || noted.fact() instanceof Fact.Apply);
         FactStory teller = new FactStory(story);
-        return teller.end(
-                shown,
-                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(first, last),
-                disagree
-                        ? new Disagreed(endNanos, first, last)
-                        : new Conclusion.Broken(endNanos, shown));
+        return teller.end(shown, shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(shown.get(0), last), conclusion(shown));
+    }
+
+    /** The last claim about facts that contradict an invariant. */
+    public static Claim conclusion(List<Noted> shown) {
+        long endNanos = shown.stream().mapToLong(Noted::atNanos).max().orElseThrow();
+        boolean disagree = shown.size() == 2
+                && shown.stream().allMatch(noted -> noted.fact() instanceof Fact.Chosen || noted.fact() instanceof Fact.Apply);
+        return disagree ? new Disagreed(endNanos, shown.get(0), shown.get(1)) : new Conclusion.Broken(endNanos, shown);
     }
 
     /** Tells of the step that broke the rule with this name. */

@@ -137,7 +137,7 @@ public final class BallotSteps {
         return new Quorum(
                 decision.atNanos(),
                 decision,
-                facts.trigger(decision).map(message -> message.message().type()).orElse(""),
+                
                 best,
                 acceptors,
                 facts.nodes());

@@ -1,5 +1,14 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.trace.Span;
+
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.evidence.NodeFacts;
 
@@ -33,7 +42,7 @@ public record DiskSteps(NodeFacts facts) {
                 boolean own = saved.node().equals(stored.node()) && saved.atNanos() >= sinceNanos;
                 boolean has = has(saved, stored);
                 if (own && has) {
-                    return Optional.of(new Forgot(stored.atNanos(), stored, true, crashNanos));
+                    return Optional.of(new Forgot(stored.atNanos(), stored, true, crashNanos, fault(stored.node(), crashNanos)));
                 }
                 savedAny |= own;
                 recognised |= has;
@@ -41,7 +50,24 @@ public record DiskSteps(NodeFacts facts) {
         }
         return savedAny && !recognised
                 ? Optional.empty()
-                : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos));
+                : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos, null));
+    }
+
+    private @Nullable FaultChanged fault(NodeId node, long crashNanos) {
+        ClusterTimeline timeline = facts.part().timeline();
+        List<FaultChanged> strikes = timeline.faults().stream().map(Span::began).toList();
+        return timeline.crashes(node, crashNanos).findFirst()
+                .flatMap(crash -> strikes.stream()
+                        .filter(one -> one.atNanos() <= crash.toNanos() && damages(one.description(), node))
+                        .reduce((one, later) -> later)
+                        .or(() -> strikes.stream()
+                                .filter(one -> one.fault() == crash.began().fault() && one.description().type() == FaultType.POWER_CUT)
+                                .findFirst()))
+                .orElse(null);
+    }
+
+    private static boolean damages(FaultDescription fault, NodeId node) {
+        return fault.type() == FaultType.DISK && fault.lies() && fault.parties().contains(node);
     }
 
     private static boolean has(Saved saved, Noted stored) {

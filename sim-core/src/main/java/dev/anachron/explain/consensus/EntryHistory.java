@@ -127,7 +127,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
         }
     }
 
-    private List<NodeId> holders() {
+    List<NodeId> holders() {
         return holders.keySet().stream()
                 .filter(node -> !startedWithout.contains(node))
                 .toList();

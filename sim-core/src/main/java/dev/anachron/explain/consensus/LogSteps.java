@@ -45,7 +45,7 @@ public record LogSteps(NodeFacts facts) {
         EntryHistory history = new EntryHistory(entry, facts.part(), untilNanos);
         List<Claim> steps = new ArrayList<>();
         Optional<Noted> successor = history.successor();
-        Optional<Claim> loss = wrongLoss(entry, history, successor);
+        Optional<Claim> loss = wrongLoss(entry, history, successor).or(() -> lostNamesake(entry, untilNanos));
         if (loss.isPresent() && holdersTold) {
             return List.of(loss.get());
         }
@@ -99,6 +99,31 @@ public record LogSteps(NodeFacts facts) {
                 .limit(LOSSES_AT_MOST)
                 .flatMap(loss -> claim(entry, loss).stream())
                 .findFirst();
+    }
+
+    /** A leader that has lost an entry gives its number to another one, which followers take for the same. */
+    private Optional<Claim> lostNamesake(Fact.Append entry, long untilNanos) {
+        return facts.upTo(untilNanos)
+                .filter(noted -> noted.fact() instanceof Fact.Append other && other.entry().equals(entry.entry()))
+                .findFirst()
+                .filter(first -> !first.fact().equals(entry))
+                .flatMap(first -> lastingLoss(first.node(), Contents.entry(first), untilNanos));
+    }
+
+    /** Why a node that stays behind no longer has the entry that others executed at an index. */
+    Optional<Claim> ofLag(NodeId node, long index, long untilNanos) {
+        return facts.upTo(untilNanos)
+                .filter(noted -> noted.fact() instanceof Fact.Apply apply && apply.entry().position() == index)
+                .findFirst()
+                .flatMap(noted -> lastingLoss(node, Contents.entry(noted), untilNanos));
+    }
+
+    private Optional<Claim> lastingLoss(NodeId node, Fact.Append entry, long untilNanos) {
+        EntryHistory history = new EntryHistory(entry, facts.part(), untilNanos);
+        return history.losses.stream()
+                .filter(loss -> loss.stored().node().equals(node) && !history.holders().contains(node))
+                .reduce((one, later) -> later)
+                .flatMap(loss -> claim(entry, loss));
     }
 
     private Optional<Claim> claim(Fact.Append entry, EntryHistory.Loss loss) {

@@ -1,5 +1,7 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.explain.NodeClaim;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.ConsensusClaim;
@@ -63,6 +65,8 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .or(() -> story.first(Step.Answered.class)
                         .filter(answer -> story.has(Copy.Made.class))
                         .flatMap(this::ofAnswer))
+                .or(() -> story.first(NodeClaim.Lagging.class)
+                        .flatMap(lag -> new LogSteps(facts).ofLag(lag.node(), lag.entry(), untilNanos)))
                 .stream()
                 .toList();
     }
@@ -150,7 +154,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
             return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
         }
         return step instanceof Step.Outdated
-                ? story.has(Miscounted.class) || story.has(Quorum.class)
+ ? story.all(Removed.class).anyMatch(Removed::outdated) || story.has(Miscounted.class) || story.has(Quorum.class)
                 : step instanceof Copy.InPlace && story.has(Quorum.class);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain.story;
 
+import dev.anachron.explain.builder.FactStory;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.GeneralsClaim;
@@ -68,8 +70,7 @@ final class GeneralsStory {
                             ? new Step.Stated(decision.atNanos(), decision)
                             : decided(decision));
         }
-        return story.end(
-                sent.get(0).atNanos(), endNanos, new Conclusion.Broken(endNanos, decisions));
+        return Stream.concat(story.end(sent.get(0).atNanos(), endNanos, null).stream(), Stream.of(FactStory.conclusion(decisions))).toList();
     }
 
     /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */

@@ -1,5 +1,8 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.FaultType;
+
 import dev.anachron.explain.consensus.BallotSteps;
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.evidence.Contents;
@@ -60,7 +63,8 @@ record ConsensusSentences(Notation say) {
             return message(report.reply()) + (report.listed() ? " told " : " did not tell ")
                     + say.name(report.reply().to()) + " that "
                     + say.name(report.reply().from()) + " had accepted " + value(report.accepted())
-                    + " in " + era(BallotSteps.ballot(report.accepted()));
+                    + " in " + era(BallotSteps.ballot(report.accepted()))
+                    + (report.listed() ? ". A proposer must adopt the reported value of the highest " + say.era() : "");
         } else if (claim instanceof Proposed proposed) {
             return say.name(proposed.proposer()) + " proposed " + value(proposed.noted())
                     + instance(proposed.noted()) + " in "
@@ -82,8 +86,7 @@ record ConsensusSentences(Notation say) {
             words = " became " + Roles.told((Fact.Role) noted.fact())
                     + (elected.voters().isEmpty()
                             ? ""
-                            : ", elected by " + say.names(elected.voters()) + " (with itself "
-                                    + share(elected.voters().size() + 1, elected.nodes()) + ")")
+                            : ", elected by " + say.names(elected.voters()) + share("with itself ", elected.voters().size() + 1, elected.nodes()))
                     + (lacked == null ? "" : ". Its log lacked " + say.entry(lacked.entry()));
         } else if (claim instanceof VotedTwice twice) {
             words = " voted for " + candidate(noted) + " in " + era(NodeFacts.epoch(noted))
@@ -106,10 +109,10 @@ record ConsensusSentences(Notation say) {
                             ? ", sent at " + SimTime.moment(wrong.askedNanos())
                             : "");
         } else if (claim instanceof Members members) {
-            words = " had the members " + say.names(members.members()) + " in its log";
+            words = members(members) + ", by the last change of members in its log";
         } else if (claim instanceof BrokePromise broke) {
             words = " accepted " + value(noted) + " in " + era(BallotSteps.ballot(noted))
-                    + ", although it had agreed to the higher " + era(broke.ballot()) + " at "
+                    + ", although it had promised to accept nothing below " + era(broke.ballot()) + " at "
                     + SimTime.moment(broke.promisedNanos())
                     + (broke.restarted() ? ", before its restart" : "");
         } else if (claim instanceof SameBallot same) {
@@ -119,6 +122,10 @@ record ConsensusSentences(Notation say) {
                     + (own && same.restarted() ? " before its restart" : "");
         }
         return Optional.ofNullable(words);
+    }
+
+    String members(Members known) {
+        return " took " + say.names(known.members()) + (known.members().size() == 1 ? " for the only member" : " for the members");
     }
 
     /** Only the reply on which a node decided is known to have counted. */
@@ -140,16 +147,13 @@ record ConsensusSentences(Notation say) {
         if (claim instanceof Committed commit) {
             return " committed " + entry(commit.entry()) + " when "
                     + (commit.byMinority() ? "only " : "") + say.names(commit.holders())
-                    + " had it (" + share(commit.holders().size(), commit.nodes()) + ")"
+                    + " had it" + share("", commit.holders().size(), commit.nodes())
                     + (commit.old()
                             ? ", without committing an entry of its own " + era(commit.epoch())
                             : "");
         } else if (claim instanceof Forgot forgot) {
             return " acknowledged " + value(noted)
-                    + (forgot.saved()
-                            ? " and wrote it to its disk, but no longer had it after"
-                            : " before saving it, and lost it in")
-                    + " its crash at " + SimTime.moment(forgot.crashNanos());
+                    + forgetting(forgot);
         } else if (claim instanceof Removed removed) {
             return " removed " + entry(removed.entry()) + removal(removed);
         } else if (claim instanceof Kept kept) {
@@ -176,6 +180,18 @@ record ConsensusSentences(Notation say) {
                 + " as " + say.entry(restored.first()) + ", but it executed that request again";
     }
 
+    static String forgetting(Forgot forgot) {
+        FaultChanged fault = forgot.fault();
+        String at = " at " + SimTime.moment(forgot.crashNanos());
+        if (!forgot.saved()) {
+            return " before saving it, and later lost it in its crash" + at;
+        } else if (fault != null && fault.description().type() == FaultType.POWER_CUT) {
+            return " before its disk had synced it, and later lost it in the power cut" + at;
+        }
+        return " and saved it, but no longer had it after its crash" + at
+                + (fault == null ? "" : " (" + fault.description().label() + ")");
+    }
+
     String removal(Removed removed) {
         if (removed.compacted()) {
             return " from its log when it took a snapshot that did not include that entry";
@@ -198,21 +214,17 @@ record ConsensusSentences(Notation say) {
     private String quorum(Quorum quorum) {
         Noted noted = quorum.noted();
         String what = value(noted) + instance(noted);
-        String where = " in " + era(quorum.ballot()) + " ("
-                + share(quorum.acceptors().size(), quorum.nodes()) + ")";
+        String where = " in " + era(quorum.ballot()) + share("", quorum.acceptors().size(), quorum.nodes());
         if (!(noted.fact() instanceof Fact.Chosen)) {
             return say.names(quorum.acceptors()) + " had accepted " + what + where;
         }
-        return say.name(noted.node()) + " decided " + what + upon(quorum) + ". "
+        return say.name(noted.node()) + " decided " + what + ". "
                 + (quorum.acceptors().isEmpty()
                         ? "No node had accepted it"
                         : (quorum.byMinority() ? "Only " : "") + say.names(quorum.acceptors())
                                 + " had accepted it" + where);
     }
 
-    static String upon(Quorum quorum) {
-        return quorum.upon().isEmpty() ? "" : " on receiving " + quorum.upon();
-    }
 
     String disagreed(Disagreed two) {
         Fact.Append one = Contents.entry(two.first());
@@ -245,6 +257,11 @@ record ConsensusSentences(Notation say) {
 
     String era(long epoch) {
         return say.era() + " " + epoch;
+    }
+
+    /** In brackets; empty for a single node, and for a trace that names none. */
+    private static String share(String how, int count, int nodes) {
+        return nodes < 2 ? "" : " (" + how + share(count, nodes) + ")";
     }
 
     static String share(int count, int nodes) {

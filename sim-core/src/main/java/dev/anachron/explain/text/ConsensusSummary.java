@@ -90,8 +90,8 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> story.first(RuleBroken.class)
                         .map(RuleBroken::step)
                         .filter(step -> !step.isEmpty()))
-                .map(mechanism -> needsManyFaults(story)
-                        ? mechanism
+                .map(mechanism -> needsManyFaults(story) || story.all(Forgot.class).anyMatch(one -> one.fault() != null && !isPowerCut(one, story))
+ ? mechanism
                         : new FaultSummary(say).appendedTo(mechanism, story));
     }
 
@@ -127,7 +127,7 @@ record ConsensusSummary(Notation say) implements Summary {
                                 + words().era(kept.entry().entry().epoch())
                                 + words().keeping(kept)))
                 .or(() -> story.first(BrokePromise.class)
-                        .map(broke -> node(broke) + " agreed to " + words().era(broke.ballot())
+                        .map(broke -> node(broke) + " promised " + words().era(broke.ballot())
                                 + (broke.restarted() ? ", forgot that in a restart," : "")
                                 + " and then accepted a value in the lower "
                                 + words().era(BallotSteps.ballot(broke.noted()))))
@@ -160,10 +160,7 @@ record ConsensusSummary(Notation say) implements Summary {
                         && !(forgot.noted().fact() instanceof Fact.Snapshot)
                 ? "it"
                 : words().value(forgot.noted());
-        return forgot.saved()
-                ? node(forgot) + " had acknowledged " + what
-                        + ", but its disk no longer had it after a crash"
-                : node(forgot) + " acknowledged " + what + " before saving it, and then crashed";
+        return node(forgot) + " acknowledged " + what + ConsensusSentences.forgetting(forgot);
     }
 
     private static String deed(Fact fact, Claims story) {
@@ -236,7 +233,7 @@ record ConsensusSummary(Notation say) implements Summary {
                                                 .content()))
                         .findFirst()
                         .map(one ->
-                                ", which " + node(one) + " decided" + ConsensusSentences.upon(one))
+                                ", which " + node(one) + " decided")
                         .orElse("")
                 + ", and " + say.name(next.proposer()) + " used that instance again";
     }
@@ -254,14 +251,9 @@ record ConsensusSummary(Notation say) implements Summary {
                                 + ConsensusSentences.share(few.holders().size(), few.nodes())
                                 + " had" + then))
                 .or(() -> story.all(Elected.class)
-                        .filter(Elected::byMinority)
+                        .filter(one -> one.byMinority() && !one.voters().isEmpty())
                         .reduce((one, later) -> later)
-                        .map(few -> node(few) + " began to lead "
-                                + (few.voters().isEmpty()
-                                        ? "without a recorded vote of any other node"
-                                        : "with the votes of only "
-                                                + ConsensusSentences.share(
-                                                        few.voters().size() + 1, few.nodes()))))
+                        .map(few -> node(few) + " began to lead with the votes of only " + ConsensusSentences.share(few.voters().size() + 1, few.nodes())))
                 .or(() -> commit.filter(Committed::old)
                         .map(old -> node(old) + ", leading " + words().era(old.epoch())
                                 + ", committed an entry of the old "
@@ -271,7 +263,7 @@ record ConsensusSummary(Notation say) implements Summary {
 
     private Optional<String> members(Claims story) {
         List<String> lists = story.all(Members.class)
-                .map(one -> node(one) + " took " + say.names(one.members()) + " for the members")
+                .map(one -> node(one) + words().members(one))
                 .toList();
         List<List<NodeId>> quorums = Stream.concat(
                         story.all(Committed.class).map(Committed::holders),

@@ -1,5 +1,8 @@
 package dev.anachron.explain.text;
 
+
+import dev.anachron.explain.evidence.Contents;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -22,8 +25,7 @@ record FactSentences(Notation say) {
             return node + " voted for " + say.name(vote.candidate()) + " in " + vote.era() + " "
                     + vote.epoch();
         } else if (fact instanceof Fact.Append append) {
-            return node + " put " + say.entry(append.entry()) + " into its log: "
-                    + append.content().text();
+            return node + " put " + say.entry(append.entry()) + " into its log: " + new Contents(append.content()).command().orElse(append.content()).text();
         } else if (fact instanceof Fact.Apply apply) {
             return node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
         } else if (fact instanceof Fact.Chosen chosen) {

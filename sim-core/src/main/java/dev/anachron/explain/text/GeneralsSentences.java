@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import java.util.Optional;
+
 import dev.anachron.explain.GeneralsClaim;
 
 import dev.anachron.base.Described;
@@ -29,7 +31,7 @@ record GeneralsSentences(Notation say) {
         String general = say.name(passed.general());
         Delivered heard = passed.heard();
         String who = heard == null
-                ? "The commander " + general + " sent "
+                ? "The commander " + general + (passed.isLoyal() ? " sent " : " was disloyal, and sent ")
                 : general + " had got " + quoted(GeneralsClaim.plan(heard.message())) + " from "
                         + say.name(heard.from()) + ", but passed on ";
         return who + byPlan(passed.orders(), Sent::message, Sent::to, " to ", passed.omitted())
@@ -45,7 +47,22 @@ record GeneralsSentences(Notation say) {
                         " from ",
                         decided.silent())
                 + (decided.deeper() ? "; and their reports about each other." : ".")
-                + (decided.late() == 0 ? "" : " " + Notation.capitalised(late(decided)) + ".");
+                + (decided.late() == 0 ? "" : " " + Notation.capitalised(late(decided)) + ".")
+                + rule(decided).map(rule -> " " + rule + ".").orElse("");
+    }
+
+    /** How a lieutenant decided; empty if he followed the majority, or if reports of reports counted. */
+    Optional<String> rule(GeneralsClaim.Decided decided) {
+        if (decided.deeper() || decided.majority().equals(Optional.of(decided.chosen().value()))) {
+            return Optional.empty();
+        }
+        String name = say.name(decided.decision().node());
+        if (decided.majority().isPresent()) {
+            return Optional.of(name + (decided.obeyed() ? " obeyed the commander instead of" : " decided against") + " the majority of its reports");
+        }
+        return Optional.of(name + " had no majority for any order"
+                + (decided.chosen().command() == null ? ", which means retreat"
+                        : decided.obeyed() ? ", but obeyed the commander instead of retreating" : ""));
     }
 
     String decision(Noted noted) {

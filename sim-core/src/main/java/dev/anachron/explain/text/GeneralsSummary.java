@@ -1,5 +1,9 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.explain.ConsensusClaim;
+
+import java.util.Comparator;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -20,8 +24,9 @@ record GeneralsSummary(Notation say) implements Summary {
     public Optional<String> outcome(List<Claim> claims) {
         Claims story = new Claims(claims);
         return story.first(GeneralsClaim.class)
-                .flatMap(any -> story.first(Conclusion.Broken.class))
-                .map(broken -> broken.facts().stream()
+                .flatMap(any -> story.first(Conclusion.Broken.class).map(Conclusion.Broken::facts)
+                        .or(() -> story.first(ConsensusClaim.Disagreed.class).map(two -> List.of(two.first(), two.second()))))
+                .map(decisions -> decisions.stream()
                         .map(new GeneralsSentences(say)::decision)
                         .collect(Collectors.joining(", but ")));
     }
@@ -39,12 +44,12 @@ record GeneralsSummary(Notation say) implements Summary {
         return decisions.stream().findFirst().map(first -> {
             String treason = traitors.isEmpty()
                     ? ""
-                    : traitors.size() + " of the " + (voices(first) + 1) + " generals ("
+                    : traitors.size() + " of the " + (first.voices() + 1) + " generals ("
                             + say.names(traitors) + ") altered or withheld orders, and ";
             return new FaultSummary(say)
                     .appendedTo(
                             treason
-                                    + (first.deeper() && 3 * traitors.size() > voices(first)
+                                    + (first.deeper() && 3 * traitors.size() > first.voices()
                                             ? "oral messages work only if fewer than a third do so"
                                             : mistake(decisions)),
                             story);
@@ -52,48 +57,18 @@ record GeneralsSummary(Notation say) implements Summary {
     }
 
     private String mistake(List<GeneralsClaim.Decided> decisions) {
-        for (GeneralsClaim.Decided one : decisions) {
-            Described own = ((Fact.Chosen) one.decision().fact()).value();
-            String name = say.name(one.decision().node());
-            if (one.late() > 0) {
-                return new GeneralsSentences(say).late(one);
-            } else if (one.deeper()) {
-                return "the rounds of reports did not make up for the wrong or missing ones";
-            } else if (majority(one).filter(plan -> !plan.equals(own)).isPresent()) {
-                return name + " decided against the majority of its reports";
-            }
-        }
-        return decisions.stream()
-                .filter(one -> majority(one).isEmpty())
-                .findFirst()
-                .map(one -> say.name(one.decision().node())
-                        + (obeyed(one) ? " obeyed the commander although it" : "")
-                        + " had no majority for any order")
+        GeneralsSentences words = new GeneralsSentences(say);
+        return decisions.stream().filter(one -> one.late() > 0).findFirst().map(words::late)
+                .or(() -> decisions.stream().filter(GeneralsClaim.Decided::deeper).findFirst()
+                        .map(one -> "the rounds of reports did not make up for the wrong or missing ones"))
+                .or(() -> decisions.stream().sorted(Comparator.comparing(one -> !one.obeyed()))
+                        .flatMap(one -> words.rule(one).stream()).findFirst())
                 .orElse(
                         decisions.size() > 1
                                 ? "the lieutenants saw different majorities"
                                 : "the wrong order had a majority");
     }
 
-    private static boolean obeyed(GeneralsClaim.Decided decided) {
-        Fact.Chosen chosen = (Fact.Chosen) decided.decision().fact();
-        return chosen.command() != null
-                && decided.reports().stream()
-                        .map(report -> (OralMessage) report.message())
-                        .anyMatch(order ->
-                                order.path().size() == 1 && order.plan().equals(chosen.value()));
-    }
 
-    private static Optional<Described> majority(GeneralsClaim.Decided decided) {
-        List<Described> plans = decided.reports().stream()
-                .map(report -> GeneralsClaim.plan(report.message()))
-                .toList();
-        return plans.stream()
-                .filter(plan -> 2 * plans.stream().filter(plan::equals).count() > voices(decided))
-                .findFirst();
-    }
 
-    private static int voices(GeneralsClaim.Decided decided) {
-        return decided.reports().size() + decided.silent().size();
-    }
 }

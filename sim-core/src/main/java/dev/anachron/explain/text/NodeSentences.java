@@ -117,7 +117,7 @@ record NodeSentences(Notation say) {
     String lagging(NodeClaim.Lagging lagging) {
         return say.name(lagging.node()) + " had still not applied entry " + lagging.entry()
                 + " when the run ended, " + SimTime.length(lagging.atNanos() - lagging.sinceNanos())
-                + " after the first node";
+                + " after another node had";
     }
 
     String traffic(NodeClaim.Traffic traffic) {

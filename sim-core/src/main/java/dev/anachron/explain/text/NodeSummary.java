@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.explain.ConsensusClaim;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -47,8 +49,10 @@ record NodeSummary(Notation say) implements Summary {
     public Optional<String> cause(List<Claim> claims) {
         Claims story = new Claims(claims);
         NodeSentences words = new NodeSentences(say);
-        return story.first(NodeClaim.Misordered.class)
-                .map(words::why)
+        if (story.has(NodeClaim.Lagging.class) && story.has(ConsensusClaim.class)) {
+            return Optional.empty(); // the loss of an entry says more than the refusals that follow
+        }
+        return story.first(NodeClaim.Misordered.class).map(words::why)
                 .or(() -> story.first(NodeClaim.Loop.class).map(words::loop))
                 .or(() -> story.first(NodeClaim.Threw.class)
                         .map(NodeClaim.Threw::exception)

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.GeneralsClaim;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.explain.Claim;
@@ -39,7 +41,7 @@ final class LogMoments {
     static List<Claim> of(Claims story) {
         boolean decided = story.all(Decision.class)
                 .anyMatch(one -> !(one.noted().fact() instanceof Fact.Served));
-        if (!decided && !story.has(Disagreed.class)) {
+        if (story.has(GeneralsClaim.class) || (!decided && !story.has(Disagreed.class))) {
             return List.of();
         }
         List<Claim> best = story.list().stream()
