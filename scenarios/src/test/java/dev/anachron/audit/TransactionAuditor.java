@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.explain.TransactionClaim.Unvoted;
+
 import static dev.anachron.audit.JournalAuditor.together;
 
 import dev.anachron.base.Action;
@@ -98,6 +100,8 @@ final class TransactionAuditor {
             return forgotten(one);
         } else if (claim instanceof CommittedTwice one) {
             return committedTwice(one);
+        } else if (claim instanceof Unvoted one) {
+            return unvoted(one);
         } else if (claim instanceof Deadlock one) {
             return deadlock(one);
         } else if (claim instanceof Blocked one) {
@@ -193,9 +197,27 @@ final class TransactionAuditor {
     private boolean committedTwice(CommittedTwice twice) {
         return journal.precede(twice.atNanos(), twice.first(), twice.second())
                 && twice.first().who().equals(twice.second().who())
-                && !together(twice.first(), twice.second())
+                && (!together(twice.first(), twice.second())
+                        || journal.of(twice.first().entry().attempt()).anyMatch(one -> one.write().isPresent()
+                                && twice.first().entry().isBefore(one) && one.isBefore(twice.second().entry())))
                 && Stream.of(twice.first().entry(), twice.second().entry())
                         .allMatch(one -> one.is(Committed.class) || one.is(Applied.class));
+    }
+
+    private boolean unvoted(Unvoted claim) {
+        JournalEntry first = claim.abort().entry();
+        JournalEntry last = claim.last().entry();
+        List<JournalEntry> aborts = journal.all()
+                .filter(one -> !one.isBefore(first) && !last.isBefore(one)
+                        && one.attempt().client().equals(first.attempt().client())
+                        && one.step() instanceof Aborted abort
+                        && List.of(Ground.TIME_OUT, Ground.GIVEN_UP).contains(abort.ground())
+                        && journal.of(one.attempt()).anyMatch(step -> step.is(Prepared.class)))
+                .toList();
+        return journal.precede(claim.atNanos(), claim.abort(), claim.last())
+                && aborts.containsAll(List.of(first, last))
+                && ((Aborted) first.step()).ground() == Ground.TIME_OUT
+                && aborts.size() == claim.attempts();
     }
 
     private boolean deadlock(Deadlock deadlock) {

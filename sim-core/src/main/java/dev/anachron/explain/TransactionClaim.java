@@ -141,7 +141,15 @@ public sealed interface TransactionClaim extends Claim {
     record Forgotten(long atNanos, Took write, Took step, boolean unflushed, boolean partly)
             implements TransactionClaim {}
 
-    /** Two attempts at one transaction committed. */
+    /**
+     * Attempts of a client timed out or were given up during the vote.
+     *
+     * @param abort the first one, by a time-out
+     * @param attempts their number, from that one to the last
+     */
+    record Unvoted(long atNanos, Took abort, Took last, long attempts) implements TransactionClaim {}
+
+    /** One transaction ran and committed twice. */
     record CommittedTwice(long atNanos, Took first, Took second) implements TransactionClaim {}
 
     /**

@@ -185,7 +185,7 @@ class ShardsTest {
                 .containsExactly(
                         "n3 became leader in term 1.",
                         "n4 became leader in term 1.",
-                        "So term 1 had two leaders, and each could decide without the other.");
+                        "So term 1 had two leaders.");
     }
 
     /** Counts add up, and all is well when it is well everywhere. */

@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.explain.TransactionClaim.Unvoted;
+
 import dev.anachron.explain.transaction.LostCommitStory;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.transaction.TransactionCycle;
@@ -47,6 +49,8 @@ import java.util.stream.IntStream;
 
 /** The sentences for each {@link TransactionClaim}, and the clauses that they share with summaries. */
 final class TransactionSentences {
+    static final String EVERY_VOTE = "the coordinator of a two-phase commit needs every vote";
+
     private final Notation say;
     private final JournalSentences steps;
 
@@ -93,6 +97,8 @@ final class TransactionSentences {
         } else if (claim instanceof CommittedTwice twice) {
             return "So " + twice.first().who().name() + " was committed twice: "
                     + repetition(twice);
+        } else if (claim instanceof Unvoted unvoted) {
+            return "So " + unvoted(unvoted) + ": " + EVERY_VOTE;
         } else if (claim instanceof Deadlock deadlock) {
             return "So there was a deadlock: " + waits(deadlock)
                     + (isDistributed(deadlock)
@@ -113,6 +119,10 @@ final class TransactionSentences {
                     case TIME_OUT -> " after a time-out";
                     default -> " for the same kind of reason";
                 };
+    }
+
+    String unvoted(Unvoted claim) {
+        return Counts.of(claim.attempts(), "attempt") + " of " + say.name(claim.abort().operation().client()) + " got no further than the vote";
     }
 
     String undelivered(Undelivered lost) {
@@ -167,8 +177,9 @@ final class TransactionSentences {
                             ? "taken before " + writer + " committed"
                             : "with an earlier timestamp than " + writer + "'s commit");
         }
-        String meanwhile =
-                ", so " + writer + " could write " + key + " before " + reader + " ended";
+        String meanwhile = missed.write().entry().isBefore(missed.read().entry())
+                ? ", so " + reader + " did not wait for " + writer + " to commit its write of " + key
+                : ", so " + writer + " could write " + key + " before " + reader + " ended";
         return switch (((Executed) missed.read().step()).guard()) {
             case SHORT_LOCK -> reader + " released its read lock right after the read" + meanwhile;
             case FOUND_LOCKS ->
@@ -301,7 +312,7 @@ final class TransactionSentences {
                 ? ""
                 : stop.change() == ProcessChanged.Change.PAUSED ? " was paused" : " had crashed";
         if (step instanceof Voted) {
-            return steps.node(blocked.holder()) + " had voted to commit " + holder
+            return "in two-phase commit " + steps.node(blocked.holder()) + " had voted for " + holder
                     + " and could not unlock without the decision"
                     + (stop == null
                             ? ""

@@ -1,5 +1,9 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.explain.Claims;
+
+import dev.anachron.explain.TransactionClaim.Unvoted;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.transaction.TransactionCycle;
@@ -54,6 +58,7 @@ final class TransactionSummary implements Summary {
                                 deadlock.end(), " in a deadlock" + waited(deadlock), story)))
                 .or(() -> last(story, Blocked.class).map(words::blocked))
                 .or(() -> last(story, OwnWait.class).map(words::waited))
+.or(() -> last(story, Unvoted.class).map(words::unvoted))
                 .or(() -> abort(story).map(abort -> aborted(abort, "", story)));
     }
 
@@ -88,6 +93,8 @@ final class TransactionSummary implements Summary {
                                         : "")))
                 .or(() -> last(story, Blocked.class).map(blocked -> obstacle(blocked, story)))
                 .or(() -> last(story, OwnWait.class).map(TransactionSentences::sleep))
+                .or(() -> last(story, Unvoted.class).map(any -> TransactionSentences.EVERY_VOTE + ", but "
+                        + last(story, Undelivered.class).map(words::undelivered).orElse("not all came in time") + faults(story)))
                 .or(() -> abort(story).map(abort -> steps.ground(abort) + faults(story)));
     }
 
@@ -111,7 +118,7 @@ final class TransactionSummary implements Summary {
         String reader = steps.who(miss.from());
         String write = JournalSentences.write(miss.to());
         return switch (back.kind()) {
-            case MISSED -> members + " both committed, although each had missed the other's write";
+            case MISSED -> members + " each missed the other's write (write skew)";
             case EARLIER -> reader + " missed " + write + ", which was committed before it began";
             case SEEN ->
                 back.from().equals(miss.to())
@@ -125,7 +132,7 @@ final class TransactionSummary implements Summary {
                                 && (back.to().equals(miss.from())
                                         || back.to().entry().actions().get(0).kind()
                                                 == Action.Kind.WRITE)
-                        ? reader + " overwrote " + write + " without having seen it"
+                        ? reader + " overwrote " + write + " without having seen it (a lost update)"
                         : reader + " missed " + write + ", and yet wrote "
                                 + TransactionCycle.key(back.to().entry()) + " after it";
         };
@@ -168,9 +175,7 @@ final class TransactionSummary implements Summary {
     }
 
     private static Optional<Took> abort(List<Claim> story) {
-        return story.stream()
-                .filter(Took.class::isInstance)
-                .map(Took.class::cast)
+        return new Claims(story).all(Took.class)
                 .filter(took -> took.entry().is(Aborted.class))
                 .findFirst();
     }
@@ -188,9 +193,6 @@ final class TransactionSummary implements Summary {
     }
 
     private static <C> Optional<C> last(List<Claim> story, Class<C> kind) {
-        return story.stream()
-                .filter(kind::isInstance)
-                .map(kind::cast)
-                .reduce((one, later) -> later);
+        return new Claims(story).last(kind);
     }
 }

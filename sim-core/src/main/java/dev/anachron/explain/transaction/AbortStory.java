@@ -1,5 +1,11 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.NodeId;
+
+import dev.anachron.spi.internal.TransactionStep.Voted;
+
+import dev.anachron.explain.TransactionClaim.Unvoted;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.TransactionClaim.AbortCount;
 import dev.anachron.explain.TransactionClaim.Deadlock;
@@ -93,6 +99,42 @@ final class AbortStory {
                                     || entry.is(Prepared.class))));
         }
         steps.offer(steps.committed(attempt.operation).stream().flatMap(AbortStory::statements));
+    }
+
+    /** Tells of votes that were given but did not arrive in time, if votes took half of a wait; false if not. */
+    boolean tellMissingVotes(List<TransactionAttempt> own, long waitedNanos) {
+        List<JournalEntry> aborts = own.stream()
+                .filter(one -> one.first(Prepared.class).isPresent())
+                .flatMap(one -> one.all(Aborted.class))
+                .filter(abort -> ground(abort) == Ground.TIME_OUT || ground(abort) == Ground.GIVEN_UP)
+                .sorted(Comparator.comparingInt(JournalEntry::index))
+                .dropWhile(abort -> !missedVotes(abort))
+                .toList();
+        long nanos = aborts.stream().mapToLong(abort -> abort.atNanos() - prepare(abort).atNanos()).sum();
+        if (aborts.isEmpty() || 2 * nanos < waitedNanos) {
+            return false;
+        }
+        JournalEntry first = aborts.get(0);
+        JournalEntry last = aborts.get(aborts.size() - 1);
+        TransactionAttempt attempt = steps.index.attempt(first);
+        steps.tell(prepare(first));
+        attempt.all(Voted.class).forEach(steps::tell);
+        steps.tell(first);
+        steps.tellEnd(attempt.operation);
+        steps.lastsUntil(last.atNanos());
+        steps.conclude(at -> new Unvoted(at, steps.took(first), steps.took(last), aborts.size()));
+        return true;
+    }
+
+    private JournalEntry prepare(JournalEntry abort) {
+        return steps.index.attempt(abort).first(Prepared.class).orElseThrow();
+    }
+
+    private boolean missedVotes(JournalEntry abort) {
+        List<NodeId> awaited = ((Aborted) abort.step()).awaited();
+        return ground(abort) == Ground.TIME_OUT && !awaited.isEmpty()
+                && steps.index.attempt(abort).all(Voted.class).filter(vote -> vote.isBefore(abort))
+                        .map(JournalEntry::node).toList().containsAll(awaited);
     }
 
     private void tellDeadlock(List<JournalEntry> waits, JournalEntry end) {

@@ -1,5 +1,7 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.check.measure.Waits;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -127,6 +129,21 @@ final class BlockingStory {
         tellOne(queue);
     }
 
+    /** If the waiting client's own coordinator stopped during the vote, tells how its locks blocked others for most of that time. */
+    void tellStoppedCoordinator(Waits.Wait wait) {
+        longest(steps.index.all().filter(one -> one.operation.invokedNanos() < wait.toNanos() && one.operation.returnedNanos() > wait.fromNanos()))
+                .filter(queue -> 2 * queue.nanos() >= wait.nanos() && queue.holder().operation.client().equals(wait.client()))
+                .filter(queue -> obstacle(queue).filter(step -> step.is(Voted.class)).flatMap(vote -> stop(queue, vote)).isPresent())
+                .ifPresent(queue -> {
+                    tell(queue);
+                    steps.tellEnd(queue.holder().operation);
+                });
+    }
+
+    private Optional<ProcessChanged> stop(Queue queue, JournalEntry obstacle) {
+        return coordinator(queue.holder(), obstacle).map(node -> steps.run.timeline().stop(node, queue.middleNanos())).map(Span::began);
+    }
+
     private void tellOne(Queue queue) {
         JournalEntry wait = queue.first();
         TransactionAttempt holder = queue.holder();
@@ -147,10 +164,7 @@ final class BlockingStory {
             steps.offer(holder.all(Executed.class));
         }
         steps.lastsUntil(queue.untilNanos());
-        ProcessChanged stop = coordinator(holder, obstacle)
-                .map(node -> steps.run.timeline().stop(node, queue.middleNanos()))
-                .map(Span::began)
-                .orElse(null);
+        ProcessChanged stop = stop(queue, obstacle).orElse(null);
         long attempts =
                 queue.waits().stream().map(JournalEntry::attempt).distinct().count();
         steps.conclude(at -> new Blocked(

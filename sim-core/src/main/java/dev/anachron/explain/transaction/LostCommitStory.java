@@ -142,13 +142,11 @@ public record LostCommitStory(TransactionSteps steps) {
                 .filter(one -> one.committed() && one.writes().findAny().isPresent())
                 .limit(2)
                 .toList();
-        if (both.size() < 2) {
+        List<JournalEntry> commits = both.stream().flatMap(TransactionAttempt::commits)
+                .sorted(Comparator.comparingInt(JournalEntry::index)).limit(2).toList();
+        if (commits.size() < 2) {
             return false;
         }
-        List<JournalEntry> commits = both.stream()
-                .map(one -> one.commit().orElseThrow())
-                .sorted(Comparator.comparingInt(JournalEntry::index))
-                .toList();
         commits.forEach(steps::tell);
         steps.offer(both.stream().flatMap(TransactionAttempt::writes));
         steps.conclude(at ->

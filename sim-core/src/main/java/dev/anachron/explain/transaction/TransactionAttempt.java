@@ -40,6 +40,12 @@ final class TransactionAttempt {
         return first(Committed.class).or(() -> first(Applied.class));
     }
 
+    /** A copy of its request can run and commit again under the same name. */
+    Stream<JournalEntry> commits() {
+        return commit().stream().flatMap(first -> Stream.concat(Stream.of(first),
+                all(Committed.class).filter(again -> writes().anyMatch(write -> first.isBefore(write) && write.isBefore(again)))));
+    }
+
     boolean committed() {
         return commit().isPresent();
     }

@@ -58,6 +58,10 @@ final class TransactionSteps {
         told.put(entry.index(), entry);
     }
 
+    boolean isEmpty() {
+        return told.isEmpty();
+    }
+
     /** Tells all of these steps or none. Earlier offers go first. */
     void offer(Stream<JournalEntry> entries) {
         optional.add(entries.toList());

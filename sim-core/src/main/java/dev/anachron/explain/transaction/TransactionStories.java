@@ -60,9 +60,12 @@ public final class TransactionStories {
         } else if (subject.equals(MONEY)) {
             tellMissingMoney(steps);
         } else if (Waits.isAbout(subject)) {
-            Waits.longest(subject, run).stream()
-                    .max(Comparator.comparingLong(Waits.Wait::nanos))
-                    .ifPresent(wait -> tellWait(wait, steps));
+            Waits.longest(subject, run).ifPresent(wait -> {
+                tellWait(wait, steps);
+                if (steps.isEmpty() && !Waits.isLatency(subject)) {
+                    new BlockingStory(steps).tellStoppedCoordinator(wait);
+                }
+            });
         } else if (!subject.equals(Storm.PROMISE) && !Checkers.isOfSteps(subject)) {
             tellAnomaly(subject, verdict, steps);
         }
@@ -200,7 +203,7 @@ public final class TransactionStories {
                 && (blocking.explains(queue.get())
                         || steps.story.strikes(wait.fromNanos(), wait.toNanos()).isEmpty())) {
             blocking.tell(queue.get());
-        } else {
+        } else if (!new AbortStory(steps).tellMissingVotes(own, wait.nanos())) {
             own.stream()
                     .flatMap(one -> one.all(Slept.class))
                     .filter(sleep -> 2 * ((Slept) sleep.step()).nanos()

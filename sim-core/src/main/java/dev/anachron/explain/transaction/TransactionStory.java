@@ -1,5 +1,13 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.Action;
+import dev.anachron.base.Value;
+
+import java.util.ArrayList;
+import java.util.stream.Stream;
+
+import dev.anachron.spi.Fact.Progress.Stage;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.copy.WorkloadStory;
@@ -21,32 +29,64 @@ import java.util.Map;
 public final class TransactionStory {
     private TransactionStory() {}
 
-    /** Facts do not name attempts, so aborted ones are told, too. */
     public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
         Dossier run = story.part;
         Map<String, Operation> byName = TransactionNames.of(run.history());
-        boolean told = false;
+        List<Operation> involved = Stream.concat(blamed.stream(), overdrawer(blamed, byName)).distinct().toList();
+        List<Reported> steps = new ArrayList<>();
         for (Noted noted : run.trace().events().noted(Fact.Progress.class)) {
-            Fact.Progress progress = (Fact.Progress) noted.fact();
-            Operation operation =
-                    byName.get(TransactionNames.of(progress.client(), progress.serial()));
-            if (operation != null && blamed.contains(operation)) {
-                story.add(new Reported(
-                        new Named(TransactionNumbers.of(run).of(operation.id()), operation),
-                        noted));
-                story.goBackFrom(noted);
-                told = true;
+            Operation operation = byName.get(name(noted));
+            if (operation != null && involved.contains(operation)) {
+                steps.add(new Reported(new Named(TransactionNumbers.of(run).of(operation.id()), operation), noted));
             }
         }
-        if (!told) {
+        for (Operation operation : involved) {
+            steps.removeAll(otherAttempts(steps.stream().filter(step -> step.operation().equals(operation)).toList(), involved));
+        }
+        steps.forEach(story::add);
+        steps.forEach(step -> story.goBackFrom(step.noted()));
+        if (steps.isEmpty()) {
             return WorkloadStory.of(blamed, story);
         }
         long sinceNanos =
-                blamed.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
+                involved.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
         boolean lost = blamed.stream().anyMatch(Durability.lost(run)::contains);
         return story.end(
                 sinceNanos,
                 lost ? run.trace().events().endNanos() : story.latestNanos(sinceNanos),
                 null);
+    }
+
+    /** The transfer behind the overdrawn account that a single read saw. */
+    private static Stream<Operation> overdrawer(List<Operation> blamed, Map<String, Operation> byName) {
+        return actions(blamed.get(0))
+                .filter(seen -> blamed.size() == 1 && seen.value() instanceof Value.Int balance && balance.number() < 0)
+                .flatMap(seen -> Stream.ofNullable(byName.get(TransactionNames.writer(seen))))
+                .limit(1);
+    }
+
+    /** The steps of a transaction up to its last abort; but those after it, if another one read an aborted write. */
+    private static List<Reported> otherAttempts(List<Reported> own, List<Operation> involved) {
+        int retry = own.size();
+        while (retry > 0 && ((Fact.Progress) own.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
+            retry--;
+        }
+        if (retry == 0 || retry == own.size() || !own.get(0).operation().ok()) {
+            return List.of();
+        }
+        Reported first = own.get(0);
+        boolean seen = involved.stream().flatMap(TransactionStory::actions)
+                .anyMatch(read -> TransactionNames.writer(read).equals(name(first.noted()))
+                        && actions(first.operation()).noneMatch(write -> write.kind().writes() && write.writer().equals(read.writer())));
+        return seen ? own.subList(retry, own.size()) : own.subList(0, retry);
+    }
+
+    private static String name(Noted noted) {
+        Fact.Progress progress = (Fact.Progress) noted.fact();
+        return TransactionNames.of(progress.client(), progress.serial());
+    }
+
+    private static Stream<Action> actions(Operation operation) {
+        return operation.value() instanceof Value.Actions done ? done.actions().stream() : Stream.empty();
     }
 }

@@ -170,7 +170,7 @@ final class CellSentences {
                 text,
                 switch (done.guard()) {
                     case READ_UNCOMMITTED, READ_COMMITTED -> "no lock";
-                    case SNAPSHOT -> last.kind().writes() ? "no lock" : "from snapshot";
+                    case SNAPSHOT -> last.kind().writes() ? "hidden until commit" : "from snapshot";
                     case SHORT_LOCK -> "unlocks at once";
                     case FOUND_LOCKS -> "locks only those found";
                     case READ_LOCK -> "read lock";
@@ -193,6 +193,14 @@ final class CellSentences {
                         + values(edge.to().entry().write().stream().toList());
             case EARLIER -> from + " ended before " + to + " began";
         };
+    }
+
+    static String undelivered(TransactionClaim.Undelivered lost) {
+        return (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " lost: " + lost.message().from() + " → " + lost.message().to();
+    }
+
+    static String forgotten(TransactionClaim.Forgotten lost) {
+        return values(lost.write().entry().write().stream().toList()) + " is lost for good";
     }
 
     static String waiting(Took wait) {

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
@@ -33,7 +35,8 @@ final class LogDiagram {
     private static final double NAME_AT_MOST = 70;
     private static final double PANEL_AT_MOST = 620;
     private static final int NODES_AT_MOST = 9;
-    private static final int CAPTION_LINES = 6;
+    private static final int CAPTION_LINES = 10;
+    private static final int FAULT_LINES = 3;
 
     private final Canvas canvas = new Canvas();
     private final List<LogTable> tables;
@@ -139,12 +142,18 @@ final class LogDiagram {
                 new Style.Classes(classes), width, bottom + PADDING, "", legend + description);
     }
 
+    /** As many whole labels as fit, and the number of the others. */
     private List<String> faults(LogTable table) {
-        return TextWidth.lines(
-                table.faults().isEmpty() ? "" : "Before: " + table.faults(),
-                PLAIN,
-                panel - PADDING,
-                2);
+        List<String> all = table.faults();
+        for (int shown = all.size(); shown > 0; shown--) {
+            String text = "Before: " + String.join("; ", all.subList(0, shown))
+                    + (shown == all.size() ? "" : "; " + Counts.of(all.size() - shown, "more fault"));
+            List<String> lines = TextWidth.lines(text, PLAIN, panel - PADDING, CAPTION_LINES);
+            if (lines.size() <= FAULT_LINES || shown == 1) {
+                return lines;
+            }
+        }
+        return List.of();
     }
 
     /** Draws one panel, and returns its bottom. */
@@ -161,8 +170,7 @@ final class LogDiagram {
         if (!faults.isEmpty()) {
             canvas.box(
                     new Style.Paint(Role.FAULT, Pen.PALE),
-                    new Box(x, y + 3, panel, faults.size() * LINE + 2),
-                    table.faults());
+                    new Box(x, y + 3, panel, faults.size() * LINE + 2), String.join("; ", table.faults()));
             write(faults, PLAIN, x + MARGIN, y);
         }
         y += (faultLines + 1) * LINE + MARGIN;
@@ -202,7 +210,7 @@ final class LogDiagram {
         }
         double end = edges[edges.length - 1];
         if (row.more()) {
-            canvas.text(MUTED, Anchor.START, x + end, base, "…");
+            canvas.box(new Style.Paint(Role.FAINT, Pen.PALE), new Box(x + end + 1.5, top + 2, PADDING / 2, rowHeight - 4), "further entries");
         }
         if (!row.state().isEmpty() && end + LINE + look.width(row.state()) <= panel + 1) {
             canvas.text(look, Anchor.START, x + end + LINE, base, row.state());

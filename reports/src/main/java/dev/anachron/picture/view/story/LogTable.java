@@ -7,14 +7,14 @@ import java.util.List;
 /**
  * All nodes at one step of a story.
  *
- * @param faults those since the step before
+ * @param faults those since the step before, the most important first
  * @param columns their headings
  * @param subject the column that the story is about
  * @param wrong whether the step is the mistake
  */
 record LogTable(
         long atNanos,
-        String faults,
+        List<String> faults,
         List<String> columns,
         int subject,
         List<Row> rows,

@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.evidence.NodeFacts;
+
+import java.util.Comparator;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
@@ -87,15 +91,10 @@ final class LogTables {
                 .filter(one -> one instanceof VotedTwice
                         || (one instanceof Elected elected && elected.lacked() == null))
                 .findFirst()
-                .map(one -> epoch(one.noted()))
+                .map(one -> NodeFacts.epoch(one.noted()))
                 .orElse(-1L);
     }
 
-    private static long epoch(Noted noted) {
-        return noted.fact() instanceof Fact.Role role
-                ? role.epoch()
-                : noted.fact() instanceof Fact.Voted vote ? vote.epoch() : -1;
-    }
 
     String legend() {
         if (election >= 0) {
@@ -150,7 +149,7 @@ final class LogTables {
                 .toList();
     }
 
-    private String faults(List<Claim> steps) {
+    private List<String> faults(List<Claim> steps) {
         return part.timeline().faults().stream()
                 .map(Span::began)
                 .filter(strike -> steps.stream()
@@ -159,9 +158,8 @@ final class LogTables {
                                 : step instanceof Step.Processes some
                                         && some.fault() == strike.fault()
                                         && some.atNanos() == strike.atNanos()))
-                .map(strike -> strike.description().label())
-                .distinct()
-                .collect(Collectors.joining("; "));
+                .sorted(Comparator.comparing(strike -> !strike.description().lies()))
+.map(strike -> strike.description().label()).distinct().toList();
     }
 
     private List<LogTable.Row> rows(Claim step) {
@@ -195,7 +193,7 @@ final class LogTables {
 
     private boolean isShown(Noted noted, Claim step) {
         if (election >= 0) {
-            return epoch(noted) == election
+            return NodeFacts.epoch(noted) == election
                     && (!(noted.fact() instanceof Fact.Role role)
                             || role.leads()
                             || role.kind() == RoleKind.CANDIDATE);
@@ -212,8 +210,7 @@ final class LogTables {
 
     private List<LogTable.Cell> votes(List<Noted> own) {
         List<NodeId> candidates = own.stream()
-                .map(noted ->
-                        noted.fact() instanceof Fact.Voted vote ? vote.candidate() : noted.node())
+                .map(NodeFacts::candidate)
                 .distinct()
                 .limit(2)
                 .toList();

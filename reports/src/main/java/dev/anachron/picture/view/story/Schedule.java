@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.NodeId;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.text.Narrator;
@@ -170,7 +172,7 @@ final class Schedule {
                     || claim instanceof Step.Fault
                     || claim instanceof Step.Processes
                     || claim instanceof Step.Clock
-                    || (staggered && claim instanceof Undelivered)) {
+                    || claim instanceof Undelivered || claim instanceof Forgotten) {
                 if (staggered
                         || last == null
                         || !isCell(last)
@@ -213,17 +215,23 @@ final class Schedule {
         }
     }
 
-    /** A fault spans all columns, unless it stops or starts one node that has its own. */
-    private void band(Claim fault, Box row) {
-        int own = distributed != null
-                        && fault instanceof Step.Processes some
-                        && some.nodes().size() == 1
-                ? columns.indexOf(name(distributed) + " at " + some.nodes().get(0))
-                : -1;
-        Box box = own < 0 ? row : box(own, row.y(), row.height());
-        String text = narrator.sentence(fault).text();
-        canvas.box(new Style.Paint(Role.FAULT, Pen.PALE), box, text);
-        canvas.box(new Style.Paint(Role.FAULT, Pen.OUTLINE), box, "");
+    private void band(Claim claim, Box row) {
+        if (claim instanceof Undelivered lost) {
+            band(CellSentences.undelivered(lost), Role.VIOLATION, List.of(lost.message().to()), row);
+        } else if (claim instanceof Forgotten lost) {
+            band(CellSentences.forgotten(lost), Role.VIOLATION, List.of(lost.write().entry().node()), row);
+        } else {
+            band(narrator.sentence(claim).text(), Role.FAULT, claim instanceof Step.Processes some ? some.nodes() : List.of(), row);
+        }
+    }
+
+    /** A fault or a loss spans all columns, unless it fits the column of its one node. */
+    private void band(String text, Role role, List<NodeId> nodes, Box row) {
+        int own = distributed != null && nodes.size() == 1 ? columns.indexOf(name(distributed) + " at " + nodes.get(0)) : -1;
+        Box column = own < 0 ? row : box(own, row.y(), row.height());
+        Box box = TEXT.width(text) + 12 <= column.width() ? column : row;
+        canvas.box(new Style.Paint(role, Pen.PALE), box, text);
+        canvas.box(new Style.Paint(role, Pen.OUTLINE), box, "");
         canvas.text(
                 TEXT,
                 Anchor.START,

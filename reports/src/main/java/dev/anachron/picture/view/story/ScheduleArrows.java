@@ -51,8 +51,6 @@ record ScheduleArrows(Canvas canvas, Map<Took, Box> boxes) {
                                 .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
             } else if (claim instanceof Took took) {
                 messages(took, story);
-            } else if (claim instanceof Undelivered lost) {
-                lost(lost);
             }
         }
     }
@@ -91,21 +89,6 @@ record ScheduleArrows(Canvas canvas, Map<Took, Box> boxes) {
                 .reduce((one, later) -> later);
     }
 
-    private void lost(Undelivered lost) {
-        Box from = box(lost.step());
-        boolean rightwards = boxes.keySet().stream()
-                .anyMatch(one ->
-                        one.entry().node().equals(lost.message().to()) && box(one).x() > from.x());
-        double x = rightwards ? from.right() : from.x();
-        Position end = new Position(x + (rightwards ? 28 : -28), middle(from) + 4);
-        canvas.line(
-                new Style.Paint(Role.VIOLATION, Pen.OUTLINE),
-                Segment.between(new Position(x, middle(from) + 4), end));
-        canvas.add(
-                new Mark.Dots(
-                        new Style.Paint(Role.VIOLATION, Pen.THICK), Shape.CROSS, 11, List.of(end)),
-                "lost");
-    }
 
     private void arrow(Took source, Took target, Role role) {
         Box from = box(source);

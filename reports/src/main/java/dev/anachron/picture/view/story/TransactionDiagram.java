@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The steps of transactions in columns, and beside them the cycle that they form . */
+/** The steps of transactions in columns, and beside them the cycle that they form. */
 final class TransactionDiagram {
     private static final Lettering HEAD = Lettering.plain(16, true);
 
@@ -82,7 +82,7 @@ final class TransactionDiagram {
         for (Claim claim : story) {
             if (claim instanceof NoSerialOrder order) {
                 return cycle(
-                        "Each must come before the next",
+                        "Impossible: each before the next",
                         order.cycle().stream()
                                 .map(edge -> new Link(
                                         edge.from().who().name(),
