@@ -115,8 +115,9 @@ record OutageAuditor(Auditor auditor) {
             Ledger then = Ledger.after(auditor.trace, stretch.atNanos());
             return 4 * (stretch.untilNanos() - waited.atNanos()) >= stretch.nanos()
                     && waited.by().stream().map(then::of).allMatch(node -> node.up && !node.paused);
-        } else if (claim instanceof Path path
-                && (path instanceof Path.Stopped
+        } else if (claim instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP && some.count() == 1) {
+            return false; // A single answer of that kind follows from the wait.
+        } else if (claim instanceof Path path && (path instanceof Path.Stopped
                         || path instanceof Path.Leaderless
                         || path instanceof Path.Messages
                         || path instanceof Path.Refused)) {
@@ -146,8 +147,10 @@ record OutageAuditor(Auditor auditor) {
                 .toList();
         Predicate<NodeId> near =
                 party -> party.equals(sides.client()) || sides.near().contains(party);
+        Predicate<NodeId> far = party -> sides.far().contains(party) || sides.farClients().contains(party);
+        Ledger then = Ledger.after(auditor.trace, sides.atNanos());
         Set<Long> across = between(Sent.class, sides.atNanos() - 1, sides.untilNanos())
-                .filter(one -> near.test(one.from()) != near.test(one.to()))
+                .filter(one -> (near.test(one.from()) && far.test(one.to())) || (far.test(one.from()) && near.test(one.to())))
                 .map(Sent::id)
                 .collect(Collectors.toSet());
         return !across.isEmpty()
@@ -155,7 +158,10 @@ record OutageAuditor(Auditor auditor) {
                         .noneMatch(one -> across.contains(one.id()))
                 && sides.far().stream().noneMatch(near)
                 && sides.total() == nodes.size()
-                && sides.reached() == nodes.stream().filter(near).count();
+                && nodes.stream().filter(near.or(far).negate()).map(then::of).allMatch(node -> !node.up || node.paused)
+                && (sides.client() == null
+                        || auditor.trace.of(Sent.class).anyMatch(one -> across.contains(one.id())
+                                && (one.from().equals(sides.client()) || one.to().equals(sides.client()))));
     }
 
     private long drift(NodeId node, long atNanos) {
@@ -200,6 +206,7 @@ record OutageAuditor(Auditor auditor) {
                 .map(one -> List.<Object>of(one.from(), one.to(), one.atNanos()))
                 .collect(Collectors.toSet());
         return lengths.size() >= claim.count()
+                && (claim.answerNanos() == 0 || (claim.count() > claim.parties().size() && claim.answerNanos() > claim.longestNanos()))
                 && lengths.containsAll(List.of(claim.shortestNanos(), claim.longestNanos()))
                 && timers.stream().map(TimerFired::node).toList().containsAll(claim.parties())
                 && timers.stream()

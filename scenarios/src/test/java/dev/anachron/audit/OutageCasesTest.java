@@ -31,7 +31,7 @@ class OutageCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            followers-disk-stall | n2 and n3 each needed 1.99 s for one write | The wait ended 3 ms after | busy
+            followers-disk-stall | n2 and n3 each needed 1.99 s for one write | a majority to store | busy
             nemesis-pb           | later 2 of the 3 nodes (n1 and n3) were down | The causes are the crash at 1.700 s and the crash at 3.100 s | n2 and n3 each
             pbft-mute-plus-crash | n4 was down, and n3, a traitor, sent nothing | 3 of the 4 replicas | refused
             paxos-slow-wan       | a round trip of 802 ms was longer than the time-out | took 401 ms | no node led
@@ -39,18 +39,30 @@ class OutageCasesTest {
             session-read-waits   | AppendEntries messages from n1 to n3 were lost | I am behind | PreVote
             hung-disk-story      | the heartbeats of n1 went on | did not stand for election | majority
             two-of-five          | 3 of the 5 nodes (n1, n2 and n3) were down, which left no majority | for 3.21 s | RequestVote
-            slow-tail            | from n1 to n3 took 84 ms | waited for 3 of the replicas | no answer
+            slow-tail            | from n1 to n3 took 84 ms | waited for all 3 of the replicas | no answer
             primary-stall        | n1 needed 1.99 s for one write | without failover | of its backups
             zab-slow-disk        | longer than the time-out of n1, n2 and n3 (200 ms) | 300 ms for one write | busy
-            frozen-followers     | timers of n2 and n3 stood still | timed out only after 2.11 s | majority
+            frozen-followers     | timers of n2 and n3 stood still | (2.11 s) ran out only at | majority
             endless-stall        | faulty disks | No answer came later | end of the run
             minority             | only 1 of the 3 nodes | n3 became leader | votes
             impatient            | longer than the time-out of a (200 ms) | had given up | majority
             lost-request         | one request from a to n1 was lost | no further request for 1.5 s | replicas
             backup-jam           | from n3 to n1 were held back | all of its backups | paused
-            nobody-stands        | without failover | no node stood for election | timed out
+            nobody-stands        | without failover | no node led | election
             overload             | n1 was busy | already repeated | disk
             slow-leader          | n1 needed 80 ms for one write | took | majority
+            storage-cut-off      | left n1 out of touch with n2 | 19 Register messages | left c1
+            full-disk            | c1 had asked only n2, but n2 was down, after the disk fault | n2 crashed. | wait ended
+            late-request         | n3, a traitor | (first at 1.323 s), but n4 was down, and n3 | In the next
+            all-accepted-lost    | Accepted messages | a majority of the acceptors | heartbeats
+            long-sync-limit      | the time-out of n1 and n2 (2 s) did not run out before | and 2.988 s | round trip
+            votes-lost           | VoteReply messages among n1, n2 and n3 | ran out only at | from n1 and n3 to
+            cache-layer-down     | n2 was down | outlasted the fault by 332 ms | given up
+            only-watcher         | which only the watcher n3 could promote | n1 and n3 were down | election
+            rolling-crashes      | later all nodes | no majority | each time
+            far-replica          | in both directions between n1 and n3 took 70 ms | all 3 of the replicas | one Put
+            even-split           | so no side had 3 of the 5 nodes | n1 was down | given up
+            crash-after-slow-start | was down | crashed. | without any fault
             """)
     void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid)
             throws Exception {

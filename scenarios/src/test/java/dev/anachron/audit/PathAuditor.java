@@ -111,12 +111,20 @@ final class PathAuditor {
                             .noneMatch(one -> one.from().equals(silent.client())
                                     && one.atNanos() > claim.atNanos()
                                     && one.atNanos() < claim.untilNanos())
-                    && (!silent.paused()
+                    && (silent.asked() == null || within(Sent.class, claim).anyMatch(one -> one.atNanos() == claim.atNanos() && one.from().equals(silent.client()) && one.to().equals(silent.asked())))
+ && (!silent.gaveUp() || within(Completed.class, claim).anyMatch(one -> one.atNanos() == claim.untilNanos() && one.client().equals(silent.client()) && !one.outcome().equals("ok")))
+ && (!silent.paused()
                             || was(
                                     silent.client(),
                                     ProcessChanged.Change.PAUSED,
                                     claim.atNanos(),
                                     claim.untilNanos()));
+        } else if (claim instanceof Path.Asked asked) {
+            List<NodeId> all = within(Sent.class, claim)
+                    .filter(one -> one.from().equals(asked.client()) && one.atNanos() < claim.untilNanos())
+                    .map(Sent::to)
+                    .toList();
+            return all.containsAll(asked.nodes()) && asked.only() == asked.nodes().containsAll(all);
         } else if (claim instanceof Path.NeverStood) {
             return candidacies(claim).allMatch(one -> one.atNanos() == claim.untilNanos());
         } else if (claim instanceof Path.Queue queue) {

@@ -32,24 +32,24 @@ class StoryCasesTest {
         story-no-clock          |   | The wall clock of q jumped back by 200 ms. & The cause is the clock fault  | not known
         story-no-invalidate     |   | One Invalidate message from origin to near was lost in the partition.      | not known
         names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 (c1)
-        paused-nodes-hear       |   | went to n2 and n3, which were paused & The cause is the pause              | hearing
-        nemesis-raft            | 9 | went to n1 and n3, which were paused & The cause is the pause              | hearing
-        nemesis-raft            | 7 | n1 and n2 voted for it & were held back & The cause is the jam             | did not stand
+        paused-nodes-hear       |   | (n2 and n3) were paused, which left no majority & The cause is the pause              | hearing
+        nemesis-raft            | 9 | (n1 and n3) were paused, which left no majority & The cause is the pause              | hearing
+        nemesis-raft            | 7 | VoteReply messages from n1 and n2 to n3 were held back & The cause is the jam             | did not stand
         paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | no node led for 3
         discovery               |   | went to s1, which was paused & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & The cause is the partition          | not known
         cache-layers-stale      |   | why staleness.max is 4.18 s & Fetch messages from mid to origin were lost  | not known
-        watchers-down           |   | s1 and s2 paused. & ; Missed messages from s3 went to s1 and s2 | not known
+        watchers-down           |   | s1 and s2 paused. & a majority of the watchers & with s1 and s2 paused | not known
         nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
-        nemesis-quorum          | 8 | 3.030 s  2 Put messages from n1 to n2 and n3 were lost.                    | does not show why
+        nemesis-quorum          | 8 | c1 had asked only n1, but n1 was down & and then gave up                    | does not show why
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
         long-after-a-failover   |   | The causes are the disk fault at 1.000 s and the power cut at 1.200 s      | not known
-        short-outage            |   | So c1 got no answer for 233 ms: no node led                                | not known
+        short-outage            |   | So c2 got no answer for 253 ms & no node led                                | not known
         late-writer             |   | So c1 wrote while c2 held the lock.                                        | both wrote
         acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
         paxos-without-leader    |   | each waited for a majority of the acceptors to choose the command          | no node led
-        impatient-client        |   | answers from n1 to c1 came when the client had given up                    | did not answer
+        impatient-client        |   | a round trip of 40 ms was longer than the time-out of c1                    | did not answer
             altered-answer          |   | by an altered message & The cause is the corruption                        | n1 answered
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why
         """)
@@ -73,7 +73,7 @@ class StoryCasesTest {
                 .out();
 
         assertThat(told.substring(told.indexOf("n1 crashed.")))
-                .contains("No node led")
+                .contains("no node led")
                 .doesNotContain("the leader");
     }
 
@@ -114,7 +114,7 @@ class StoryCasesTest {
     void faultsOfWhichEachIsEnoughAreNotCalledNeeded() {
         assertThat(Ran.of("blame", CASES.resolve("blame-either.yaml").toString())
                         .out())
-                .contains("one of    partition", "one of    loss")
+                .contains("one of    network cut", "one of    messages of type Invalidate lost")
                 .doesNotContain("    needed");
     }
 

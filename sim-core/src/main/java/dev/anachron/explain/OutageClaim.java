@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.Optional;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.history.Operation;
 import java.util.Comparator;
@@ -28,6 +30,20 @@ public sealed interface OutageClaim extends Claim {
             long healedNanos,
             boolean lasted)
             implements OutageClaim {
+
+        /** The outage that sums a story up: the first, unless it needed no fault and the one after a fault is comparable. */
+        public static Optional<Outage> chief(List<Claim> story) {
+            boolean struck = story.stream()
+                    .takeWhile(one -> !(one instanceof Outage))
+                    .anyMatch(one -> one instanceof Step.Fault || one instanceof Step.Processes);
+            return new Claims(story)
+                    .all(Outage.class)
+                    .reduce((first, later) -> struck || 3 * later.nanos() < first.nanos() ? first : later);
+        }
+
+        public long nanos() {
+            return atNanos - fromNanos;
+        }
 
         /** The stretches, the longest first. */
         public List<Stretch> byLength() {
@@ -67,19 +83,18 @@ public sealed interface OutageClaim extends Claim {
     /**
      * No message passed between two sides of a partition.
      *
-     * @param near the nodes and clients on the side of this client, without itself
-     * @param reached the number of nodes among them
+     * @param client the one that waited, if its own messages to or from the far side were lost, too
+     * @param near the nodes on the side that kept the client waiting
+     * @param far the other nodes that ran
+     * @param farClients those that were in touch with the far side only
      * @param total the number of all nodes
      */
-    record Sides(
-            long atNanos,
-            long untilNanos,
-            NodeId client,
-            List<NodeId> near,
-            List<NodeId> far,
-            int reached,
-            int total)
-            implements OutageClaim {}
+    record Sides(long atNanos, long untilNanos, @Nullable NodeId client, List<NodeId> near, List<NodeId> far, List<NodeId> farClients, int total)
+            implements OutageClaim {
+        public boolean isMajority(List<NodeId> side) {
+            return 2 * side.size() > total;
+        }
+    }
 
     /** The clocks by which nodes measure time-outs had the wrong speed; see {@link ClockLine#driftPpb}. */
     record TimerDrift(long atNanos, long untilNanos, List<NodeId> nodes, long driftPpb)
@@ -88,7 +103,7 @@ public sealed interface OutageClaim extends Claim {
     /**
      * Timers made nodes leave their roles, or a client give up.
      *
-     * @param answerNanos the round trip of an answer that came after such a time-out; 0 for none
+     * @param answerNanos a round trip to a running node that was longer than these repeated time-outs; 0 for none
      */
     record TimedOut(
             long atNanos,

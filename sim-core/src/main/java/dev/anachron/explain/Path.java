@@ -132,8 +132,17 @@ public sealed interface Path extends Claim {
      * A client sent nothing.
      *
      * @param paused whether it was paused for most of that time
+     * @param asked the node to which it sent something at the first moment, if any
+     * @param gaveUp whether it gave up its operation at the last moment
      */
-    record Silent(long atNanos, long untilNanos, NodeId client, boolean paused) implements Path {}
+    record Silent(long atNanos, long untilNanos, NodeId client, boolean paused, @Nullable NodeId asked, boolean gaveUp) implements Path {}
+
+    /**
+     * A client sent requests to nodes.
+     *
+     * @param only whether it sent none to others
+     */
+    record Asked(long atNanos, long untilNanos, NodeId client, List<NodeId> nodes, boolean only) implements Path {}
 
     /** No node stood for election. */
     record NeverStood(long atNanos, long untilNanos) implements Path {}

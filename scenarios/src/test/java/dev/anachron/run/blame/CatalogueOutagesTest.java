@@ -119,7 +119,7 @@ class CatalogueOutagesTest {
                     dead-server-cleanup | cleanup             | n3 waited for the votes of a majority of the voters (n1 and n3)
                     two-sentinels      | two-machines         | s2 waited for a majority of the watchers (s1 and s2)
                     metadata-storm     | impatient            | metadata was busy with requests that clients had already repeated
-                    roblox-2021        | slow-log             | n1 and n2 each needed 2 s for one write to its disk
+                    roblox-2021        | slow-log             | n1 and n2 each needed 2 s for one write to disk
                     arbiter            | with-arbiter         | which the arbiter a could not do
                     preferred-leader   | hands-over           | it was handing its leadership over to n1
                     cloudflare-2020    | half-dead-switch     | from n3 to n1 were lost in the partition, so n1 timed out

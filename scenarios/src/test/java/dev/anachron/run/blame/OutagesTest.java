@@ -50,8 +50,8 @@ class OutagesTest {
             | crash: [n1, n2]                      | (n1 and n2) were down | no node led
             | partition: { from: [n2, n3], to: n1 } | AppendReply messages from n2 and n3 | n1 waited for a majority
             | loss: { share: 100%, from: c1 }       | Messages from c1 got through again. | requests from c1 to n1, n2 and n3 were lost
-            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to its disk.      | each needed 801 ms for one write
-            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk.         | n1 needed 4.96 s for one write
+            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to disk      | each needed 801 ms for one write
+            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk          | n1 needed 4.96 s for one write
             | pause: all                          | n1, n2 and n3 paused.              | : all nodes (n1, n2 and n3) were paused
             | partition: { links: [c1-n1] }       | answered "ask n1"                       | but requests from c1 to n1 were lost in the partition
             , handler-times: { Request: 8ms } | slow: { on: all, times: 100 } | longer than the time-out | n1 needed 830 ms

@@ -51,7 +51,7 @@ class ReasonsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | needed about 4.85 s for one write to its disk & (n1 and n2) were down
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | needed about 4.85 s for one write to disk & (n1 and n2) were down
             { at: 3s, for: 3s, crash: [n1, n2] }, { at: 6s, for: 3s, pause: all }, { at: 9s, for: 3s, loss: { share: 100%, from: clients } } | were down & were paused & were lost
             { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | (n1 and n2) were down & requests from c1 to n3 were lost
             { at: 0s, for: 4s, crash: [n1, n2] } | no node led & (n1 and n2) were down
@@ -94,7 +94,7 @@ class ReasonsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, crash: [r1, s1, s2] } | (r1, s1 and s2) were down
+            { at: 3s, crash: [r1, s1, s2] } | r1, s1 and s2 were down
             { at: 3s, crash: [r1, r2] }     | waited for a replica to promote in place of r1, but heard none
             { at: 2s, partition: { links: [s1-s2, s1-s3, s2-s3] } }, { at: 3s, crash: r1 } | Missed messages from s3 to s1 and s2 were lost in the partition
             { at: 2s, partition: { links: [s1-r2, s2-r2, s3-r2] } }, { at: 3s, crash: r1 } | Ping messages from s1, s2 and s3 to r2 were lost in the partition
@@ -162,14 +162,14 @@ class ReasonsTest {
 
     /**
      * After Slack's incident of 22 February 2022: caches were replaced by empty ones, and the database could not answer
-     * all that they asked.
+     * all that they asked. At first only every second request arrives, so that the caches can fill.
      */
     @Test
     void cachesThatStartEmptyOverloadTheirSource() throws Exception {
         String conclusion = conclusion("""
                 name: outage
                 seed: 1
-                duration: 50s
+                duration: 60s
                 cluster:
                   protocol: cache
                   nodes: [db, m1]
@@ -178,10 +178,11 @@ class ReasonsTest {
                 clients:
                   - { name: app, count: 100, workload: { register: { keys: 1000, reads: 100% } }, rate: 5/s, routing: sticky, sees: m1 }
                 faults:
+                  - { at: 0s, for: 20s, loss: { share: 50%, from: clients } }
                   - { at: 30s, for: 200ms, crash: m1 }
                 expect: { unavailable-for: "< 2s" }
                 """);
-        assertThat(conclusion).contains("m1 waited for a fresh copy from db, but db was busy");
+        assertThat(conclusion).contains("db was busy", "db got many more Fetch messages than before");
     }
 
     private static String conclusion(String yaml, String... sets) throws InvalidScenarioException {

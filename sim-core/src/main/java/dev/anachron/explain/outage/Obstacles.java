@@ -1,5 +1,7 @@
 package dev.anachron.explain.outage;
 
+import java.util.Objects;
+
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -61,7 +63,10 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
                         && isNeeded(stop, story))
                 .toList();
         int total = WaitStories.nodes(story.part).size();
+        // If the others elect a leader, some of these had no vote.
         boolean votes = !story.trace().shards().divided()
+                && story.timeline().leaderships().stream()
+                        .noneMatch(led -> stops.stream().allMatch(stop -> stop.contains(led.fromNanos())))
                 && story.timeline().roles().stream().anyMatch(one -> one.role().stands());
         return stops.isEmpty()
                 ? Optional.empty()
@@ -170,7 +175,18 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
                 byFault.merge(key, some, Obstacles::plusIfAlike);
             }
         }
-        return List.copyOf(byFault.values());
+        return byFault.values().stream().map(some -> withWayBack(some, links)).toList();
+    }
+
+    /** A slow link costs its time twice. */
+    private static Path.Messages withWayBack(Path.Messages some, List<Path.Messages> links) {
+        return links.stream()
+                .filter(back -> back.end() == Path.End.LATE
+                        && back.by().equals(some.to())
+                        && back.to().equals(some.by())
+                        && Objects.equals(back.fault(), some.fault())
+                        && 4 * Math.abs(back.tookNanos() - some.tookNanos()) < some.tookNanos())
+                .reduce(some, Obstacles::plusIfAlike);
     }
 
     /** Both directions of a cut in one claim would suggest losses within its sides. */
@@ -194,37 +210,6 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
                 : traffic.messages.isNeeded(some) && (story.causes.known() || !isShort);
     }
 
-    /** The sides of a necessary partition, if it is complete and all nodes can be placed. */
-    Optional<OutageClaim.Sides> sides(NodeId client) {
-        Set<NodeId> near = traffic.connected(List.of(client));
-        List<NodeId> beyond = traffic.messages.byLink().stream()
-                .filter(some -> isCut(some)
-                        && traffic.messages.isNeeded(some)
-                        && near.containsAll(some.by()) != near.containsAll(some.to()))
-                .flatMap(some -> (near.containsAll(some.by()) ? some.to() : some.by()).stream())
-                .toList();
-        Set<NodeId> far = traffic.connected(beyond);
-        List<NodeId> nodes = WaitStories.nodes(story.part);
-        boolean torn = traffic.messages.byLink().stream()
-                .anyMatch(some ->
-                        isCut(some) && near.containsAll(some.by()) && near.containsAll(some.to()));
-        near.remove(client);
-        int reached = (int) nodes.stream().filter(near::contains).count();
-        return torn
-                        || reached == 0
-                        || nodes.stream().noneMatch(far::contains)
-                        || !nodes.stream()
-                                .allMatch(node -> near.contains(node) || far.contains(node))
-                ? Optional.empty()
-                : Optional.of(new OutageClaim.Sides(
-                        fromNanos(),
-                        toNanos(),
-                        client,
-                        List.copyOf(near),
-                        List.copyOf(far),
-                        reached,
-                        nodes.size()));
-    }
 
     public static boolean isCut(Path.Messages some) {
         FaultChanged fault = some.fault();

@@ -1,5 +1,11 @@
 package dev.anachron.explain.outage;
 
+import dev.anachron.explain.Step;
+
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
@@ -64,15 +70,29 @@ public final class OutageStory {
         SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
                 .forEach(story::add);
         outage.stretches().forEach(story::add);
-        // The sentence of a stretch has its first obstacle.
+        addCrashesByDisks();
+        // The sentence of a stretch has its obstacles, but not their numbers.
         outage.byLength().stream()
                 .limit(1)
                 .flatMap(longest -> longest.obstacles().stream().skip(1))
-                .filter(one -> !(one instanceof Path.SlowWork))
+                .filter(one -> one instanceof Path.Repeated || one instanceof Path.Queue || one instanceof Path.More)
                 .forEach(story::add);
         List<Claim> claims = new ArrayList<>(story.end(time.fromNanos(), time.toNanos(), null));
         claims.add(outage);
         return claims;
+    }
+
+    /** The sentences of a disk fault do not say that it stopped its node. */
+    private void addCrashesByDisks() {
+        for (Span<ProcessChanged> stop : story.timeline().stops()) {
+            ProcessChanged crash = stop.began();
+            FaultChanged strike = story.strike(crash.fault());
+            if ((strike == null || strike.description().type() == FaultType.DISK)
+                    && Obstacles.isNeeded(stop, story)
+                    && 4 * stop.overlapNanos(time.fromNanos(), time.toNanos()) > time.nanos()) {
+                story.add(new Step.Processes(crash.atNanos(), crash.change(), List.of(crash.node()), crash.fault()));
+            }
+        }
     }
 
     /** Reads the trace, and once more if parts of the outage turn out to be alike. */
@@ -128,7 +148,7 @@ public final class OutageStory {
             }
             for (Traffic one : traffic) {
                 Sent handled = one.take(event);
-                if (handled != null && paths.isTooLate(handled, event.atNanos())) {
+                if (handled != null && paths.isTooLate(handled, one.time.fromNanos(), event.atNanos())) {
                     one.messages.count(
                             handled, Path.End.GIVEN_UP, TraceEvent.NO_FAULT, event.atNanos());
                 }

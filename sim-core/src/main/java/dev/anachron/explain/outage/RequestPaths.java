@@ -1,5 +1,9 @@
 package dev.anachron.explain.outage;
 
+import dev.anachron.base.BinarySearch;
+
+import dev.anachron.spi.RoleKind;
+
 import dev.anachron.explain.Path;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.explain.Tally;
@@ -61,6 +65,7 @@ final class RequestPaths {
     private long serial;
 
     private final Map<Long, Long> givenUpNanos = new TreeMap<>();
+    private final Map<Long, Long> firstSentNanos = new TreeMap<>();
 
     private record Attempt(long serial, long attempt) {}
 
@@ -89,10 +94,9 @@ final class RequestPaths {
             if (!end.outcome().equals(Outcome.OK.text())) {
                 givenUpNanos.putIfAbsent(serial, atNanos);
             }
-        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role) {
-            waits.end(
-                    atNanos,
-                    one -> one.party().equals(noted.node()) && one.cause() != noted.cause());
+        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
+            boolean leavesClients = role.stands() && role.kind() != RoleKind.PROPOSER;
+            waits.end(atNanos, one -> noted.node().equals(leavesClients ? one.node() : one.party()) && one.cause() != noted.cause());
         } else if (event instanceof ProcessChanged changed
                 && changed.change() == ProcessChanged.Change.CRASHED) {
             waits.end(atNanos, one -> one.node().equals(changed.node()));
@@ -110,6 +114,7 @@ final class RequestPaths {
         if (sent.from().equals(client)) {
             asked.add(sent);
             serial = sent.message() instanceof Request request ? request.serial() : serial;
+            firstSentNanos.putIfAbsent(serial, sent.atNanos());
         } else if (response != null) {
             boolean done = response instanceof Response.Done;
             answeredNanos.putIfAbsent(
@@ -128,11 +133,12 @@ final class RequestPaths {
         }
     }
 
-    /** Whether a message answers an operation that the client has given up. */
-    boolean isTooLate(Sent sent, long atNanos) {
+    /** Whether a message answers an operation that the client began and gave up between two moments. */
+    boolean isTooLate(Sent sent, long sinceNanos, long atNanos) {
         return sent.to().equals(client)
                 && response(sent) instanceof Response.Done done
-                && givenUpNanos.getOrDefault(done.serial(), SimTime.NEVER) <= atNanos;
+                && firstSentNanos.getOrDefault(done.serial(), 0L) >= sinceNanos
+ && givenUpNanos.getOrDefault(done.serial(), SimTime.NEVER) <= atNanos;
     }
 
     /** The answer to the client in a message, also on its way through a router; null if there is none. */
@@ -187,20 +193,17 @@ final class RequestPaths {
                 .toList();
     }
 
-    /** The longest time in which the client sent nothing. */
-    Interval silence(Interval time) {
-        Interval longest = new Interval(time.fromNanos(), time.fromNanos());
-        long sinceNanos = time.fromNanos();
-        for (long nanos : Stream.concat(
-                        asked.stream().map(Sent::atNanos).filter(one -> isIn(time, one)),
-                        Stream.of(time.toNanos()))
-                .toList()) {
-            longest = nanos - sinceNanos > longest.nanos()
-                    ? new Interval(sinceNanos, nanos)
-                    : longest;
-            sinceNanos = nanos;
-        }
-        return longest;
+
+    /** What the client sent in this time, and last before it. */
+    List<Sent> sent(Interval time) {
+        int next = BinarySearch.firstIndex(asked, one -> one.atNanos() > time.fromNanos());
+        long sinceNanos = next == 0 ? time.fromNanos() : asked.get(next - 1).atNanos();
+        return asked.subList(BinarySearch.firstIndex(asked, one -> one.atNanos() >= sinceNanos),
+                BinarySearch.firstIndex(asked, one -> one.atNanos() >= time.toNanos()));
+    }
+
+    boolean gaveUpAt(long nanos) {
+        return givenUpNanos.containsValue(nanos);
     }
 
     /** The requests that these nodes kept for half of this time. */

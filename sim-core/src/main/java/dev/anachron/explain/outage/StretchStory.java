@@ -1,5 +1,9 @@
 package dev.anachron.explain.outage;
 
+import org.jspecify.annotations.Nullable;
+
+import dev.anachron.explain.Claims;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
@@ -65,6 +69,13 @@ final class StretchStory {
             addRefusal();
             addHeartbeats();
         }
+        addRefusalBeyond();
+        if (obstacles.stream().anyMatch(Path.Refused.class::isInstance)) {
+            obstacles.removeIf(Path.NeverStood.class::isInstance);
+        }
+        if (waits.isEmpty()) {
+            addRequestsToAbsent();
+        }
         if (waits.isEmpty()
                 && obstacles.stream()
                         .allMatch(one ->
@@ -93,6 +104,28 @@ final class StretchStory {
                 });
     }
 
+    /** If no node waits, those that are down matter only to a client that asks them. */
+    private void addRequestsToAbsent() {
+        if (absent.size() < nodes.size()) {
+            finder.asked(absent).ifPresent(waits::add);
+        }
+        if (waits.isEmpty() && 2 * absent.size() < nodes.size() && 2 * time.nanos() < finder.paths().outage.nanos()) {
+            obstacles.removeIf(Path.Stopped.class::isInstance);
+        }
+    }
+
+    /** Why the majority on the other side of a partition had no leader of its own. */
+    private void addRefusalBeyond() {
+        new Claims(obstacles)
+                .first(OutageClaim.Sides.class)
+                .filter(sides -> sides.client() == null
+                        && sides.isMajority(sides.far())
+                        && story.timeline().leaderships().stream()
+                                .noneMatch(led -> sides.far().contains(led.node()) && led.overlapNanos(time.fromNanos(), time.toNanos()) > 0))
+                .flatMap(sides -> finder.paths().refusals(time, sides.far()).stream().filter(finder::recurs).findFirst())
+                .ifPresent(obstacles::add);
+    }
+
     /** A node that only needless faults slowed down is a bystander. */
     private boolean mayBeSlow(NodeId node) {
         List<FaultChanged> faults = story.timeline().faults().stream()
@@ -106,17 +139,15 @@ final class StretchStory {
     }
 
     private void addMessages() {
-        Optional<OutageClaim.Sides> sides = found.sides(client);
+        Optional<OutageClaim.Sides> sides = new PartitionSides(story, found.traffic(), client).find(waiting);
         List<NodeId> asked = finder.paths().asked(time);
         List<Path.Messages> all = found.messages(some -> rank(some, asked));
         boolean explained =
                 !obstacles.isEmpty() || all.stream().anyMatch(some -> some.fault() != null);
         sides.ifPresent(obstacles::add);
         all.stream()
-                .filter(some -> some.fault() != null
-                        || some.end() == Path.End.GIVEN_UP
-                        || some.end() == Path.End.QUEUE_FULL
-                        || !explained)
+                .filter(some -> some.end() == Path.End.GIVEN_UP
+ ? finder.recurs(some) : some.fault() != null || some.end() == Path.End.QUEUE_FULL || !explained)
                 .limit(FAULTS_AT_MOST)
                 .forEach(obstacles::add);
     }
@@ -154,7 +185,7 @@ final class StretchStory {
         return obstacles.stream()
                 .anyMatch(one -> (one instanceof Path.Stopped stopped && stopped.noMajority())
                         || (one instanceof OutageClaim.Sides sides
-                                && 2 * sides.reached() <= sides.total()));
+                                && !sides.isMajority(sides.near())));
     }
 
     /** Time-outs are a cause if they are too short for what is slow, if one of them took most of the time, or if nothing else is. */
@@ -186,7 +217,7 @@ final class StretchStory {
         if (obstacles.stream()
                 .anyMatch(one ->
                         one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP)) {
-            timeouts.claim(time, List.of(client)).ifPresent(obstacles::add);
+            timeouts.claim(time, List.of(client)).filter(some -> some.count() > 1).ifPresent(obstacles::add);
         }
         boolean idle = waits.size() == 1
                 && waits.get(0) instanceof Path.Leaderless
@@ -223,6 +254,15 @@ final class StretchStory {
                                         <= 3))
                 .limit(leaderless && !absent.isEmpty() ? 2 : 1)
                 .forEach(obstacles::add);
+        if (!leaderless) {
+            // How the waits ended, or why the client did not get past a node that does not lead.
+            boolean bypassed = finder.leaders().stream().noneMatch(led -> waiting.contains(led.node()));
+            finder.paths().refusals(time, List.of(client)).stream()
+                    .filter(one -> finder.recurs(one) && (bypassed || waiting.containsAll(one.by())))
+                    .limit(1)
+                    .filter(one -> !obstacles.contains(one))
+                    .forEach(obstacles::add);
+        }
     }
 
     /** It needs saying only if the trouble is with the leader, so that another one would have helped. */
@@ -235,13 +275,19 @@ final class StretchStory {
                                     || (one instanceof OutageClaim.Mute mute
                                             && mute.nodes().equals(leader))
                                     || (one instanceof Path.Messages some
-                                            && some.fault() != null
-                                            && some.to().equals(leader)));
+                                            && singlesOut(some.fault(), led.node()) && some.to().equals(leader)));
             if (troubled
                     && time.nanos() >= SimTime.SECOND / 2
                     && led.overlapNanos(time.fromNanos(), time.toNanos()) == time.nanos()) {
                 found.heartbeats(led.node()).ifPresent(obstacles::add);
             }
         }
+    }
+
+    /** A fault on all links would hit the next leader, too. */
+    private boolean singlesOut(@Nullable FaultChanged fault, NodeId leader) {
+        return fault != null
+                && (fault.description().type() == FaultType.PARTITION
+                        || (fault.description().parties().contains(leader) && !fault.description().parties().containsAll(nodes)));
     }
 }

@@ -1,5 +1,10 @@
 package dev.anachron.explain.outage;
 
+import dev.anachron.trace.TraceEvent.Delivered;
+
+import dev.anachron.base.BinarySearch;
+import dev.anachron.trace.TraceEvent.Sent;
+
 import dev.anachron.explain.Path;
 import dev.anachron.explain.builder.StoryBuilder;
 
@@ -50,7 +55,7 @@ record StretchWaits(
             waits.addAll(lasting(one -> one.party().equals(client) && able.contains(one.node())));
         }
         if (waits.isEmpty()) {
-            refusal().or(this::putOff).ifPresent(waits::add);
+            refusal(able).or(this::putOff).ifPresent(waits::add);
         }
         if (waits.isEmpty()) {
             // The client itself, or its router.
@@ -59,12 +64,7 @@ record StretchWaits(
                     && runs(one.node())));
         }
         if (waits.isEmpty()) {
-            paths.kept(
-                            time,
-                            request -> story.timeline()
-                                            .stoppedNanos(
-                                                    request.to(), request.atNanos(), time.toNanos())
-                                    == 0)
+            paths.kept(time, this::isRemembered)
                     .ifPresent(waits::add);
         }
         return waits;
@@ -80,6 +80,13 @@ record StretchWaits(
                 .toList();
         return (ofLeaders.isEmpty() ? all : ofLeaders)
                 .stream().limit(WAITS_AT_MOST).toList();
+    }
+
+    /** A node that has stopped or changed its role may have dropped the request. */
+    private boolean isRemembered(Delivered request) {
+        RoleSpan role = story.timeline().role(request.to(), time.fromNanos());
+        return story.timeline().stoppedNanos(request.to(), request.atNanos(), time.toNanos()) == 0
+                && (role == null || role.fromNanos() <= request.atNanos());
     }
 
     private boolean runs(NodeId node) {
@@ -104,9 +111,16 @@ record StretchWaits(
                 .toList();
     }
 
-    private Optional<Path> refusal() {
+    /** Why a node does not lead is no cause if it sends the client to one that does. */
+    private Optional<Path> refusal(List<NodeId> able) {
+        List<NodeId> guides = paths.putOff(time).stream()
+                .filter(one -> recurs(one)
+                        && one.answer() instanceof Response.Redirect to
+                        && leaders().stream().anyMatch(led -> led.node().equals(to.leader()) && able.contains(led.node())))
+                .flatMap(one -> one.by().stream())
+                .toList();
         return paths.refusals(time, List.of(client)).stream()
-                .filter(this::recurs)
+                .filter(one -> recurs(one) && !guides.containsAll(one.by()))
                 .<Path>map(one -> one)
                 .findFirst();
     }
@@ -127,16 +141,27 @@ record StretchWaits(
 
     /** The longest time in which the client sent nothing, if that is most of the stretch. */
     Optional<Path> silence() {
-        Interval silent = paths.silence(time);
-        long pausedNanos =
-                story.timeline().stoppedNanos(client, silent.fromNanos(), silent.toNanos());
-        return 2 * silent.nanos() <= time.nanos()
+        long middleNanos = time.fromNanos() + time.nanos() / 2;
+        List<Sent> sent = paths.sent(time);
+        int next = BinarySearch.firstIndex(sent, one -> one.atNanos() > middleNanos);
+        long fromNanos = next == 0 ? time.fromNanos() : sent.get(next - 1).atNanos();
+        long toNanos = next == sent.size() ? time.toNanos() : sent.get(next).atNanos();
+        return 2 * time.overlapNanos(fromNanos, toNanos) <= time.nanos()
                 ? Optional.empty()
-                : Optional.of(new Path.Silent(
-                        silent.fromNanos(),
-                        silent.toNanos(),
-                        client,
-                        2 * pausedNanos > silent.nanos()));
+                : Optional.of(new Path.Silent(fromNanos, toNanos, client,
+                        2 * story.timeline().stoppedNanos(client, fromNanos, toNanos) > toNanos - fromNanos,
+                        next == 0 ? null : sent.get(next - 1).to(),
+                        paths.gaveUpAt(toNanos)));
+    }
+
+    /** The client's requests to these nodes. */
+    Optional<Path> asked(List<NodeId> nodes) {
+        List<Sent> sent = paths.sent(time);
+        List<NodeId> all = sent.stream().map(Sent::to).distinct().sorted().toList();
+        List<NodeId> asked = all.stream().filter(nodes::contains).toList();
+        return asked.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Path.Asked(sent.get(0).atNanos(), time.toNanos(), client, asked, asked.equals(all)));
     }
 
     /** The longest time without a leader, if that is most of the stretch and the protocol needs one. */

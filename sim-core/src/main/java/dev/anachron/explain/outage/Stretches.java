@@ -1,5 +1,7 @@
 package dev.anachron.explain.outage;
 
+import dev.anachron.trace.RoleSpan;
+
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.explain.builder.StoryBuilder;
 
@@ -44,6 +46,11 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
                         .count()
                 <= LEADERS_AT_MOST) {
             story.timeline().timesWithLeader().forEach(led -> addEnds(led, cuts));
+            // A paused leader keeps its role beside its successor.
+            story.timeline().leaderships().stream()
+                    .map(RoleSpan::fromNanos)
+                    .filter(nanos -> story.timeline().stops().stream().anyMatch(stop -> stop.contains(nanos)))
+                    .forEach(cuts::add);
         }
         addChangesOfReason(cuts);
         cuts.removeIf(nanos -> !isWithin(nanos));

@@ -65,6 +65,7 @@ final class Timeouts {
         }
     }
 
+    private final ClusterTimeline timeline;
     private final boolean hasLeaders;
     private final Interval time;
     private final Map<Integer, Handler> handlers = CausalGraph.recent();
@@ -75,6 +76,7 @@ final class Timeouts {
 
     Timeouts(ClusterTimeline timeline, Interval time) {
         this.hasLeaders = !timeline.timesWithLeader().isEmpty();
+        this.timeline = timeline;
         this.time = time;
     }
 
@@ -176,7 +178,8 @@ final class Timeouts {
             long tookNanos = answer.arrivedNanos() - question.atNanos();
             if (timeout.answerNanos == 0
                     && question.atNanos() >= timeout.setNanos
-                    && tookNanos > timeout.nanos()) {
+                    && tookNanos > timeout.nanos()
+ && timeline.stoppedNanos(answer.from(), question.atNanos(), answer.arrivedNanos()) == 0) {
                 timeout.answerNanos = tookNanos;
             }
         }
@@ -201,16 +204,19 @@ final class Timeouts {
         List<Long> lengths = all.stream().map(Timeout::nanos).sorted().toList();
         List<Long> answers = all.stream()
                 .map(one -> one.answerNanos)
-                .filter(nanos -> nanos > 0)
+                .filter(nanos -> nanos > lengths.get(all.size() - 1))
                 .sorted()
                 .toList();
+        List<NodeId> parties = all.stream().map(one -> one.fired.node()).distinct().sorted().toList();
+        // A single time-out was not too short: it is what ended the wait.
+        boolean tooShort = all.size() > parties.size() && 3 * answers.size() >= all.size();
         return new OutageClaim.TimedOut(
                 all.get(0).fired.atNanos(),
                 all.get(all.size() - 1).fired.atNanos(),
-                all.stream().map(one -> one.fired.node()).distinct().sorted().toList(),
+                parties,
                 all.size(),
                 lengths.get(0),
                 lengths.get(all.size() - 1),
-                3 * answers.size() < all.size() ? 0 : answers.get(answers.size() / 2));
+                tooShort ? answers.get(answers.size() / 2) : 0);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain.outage;
 
+import java.util.function.Predicate;
+
 import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.Tally;
@@ -80,14 +82,14 @@ final class Traffic {
         return handled;
     }
 
-    /** These parties, and all that exchanged messages with them, also through others. */
-    SortedSet<NodeId> connected(Collection<NodeId> parties) {
+    /** These parties, and all that exchanged messages with them, also through others that count. */
+    SortedSet<NodeId> connected(Collection<NodeId> parties, Predicate<NodeId> counts) {
         SortedSet<NodeId> side = new TreeSet<>(parties);
         int before = 0;
         while (side.size() > before) {
             before = side.size();
             for (Link link : working) {
-                if (side.contains(link.from) || side.contains(link.to)) {
+                if ((side.contains(link.from) && counts.test(link.to)) || (side.contains(link.to) && counts.test(link.from))) {
                     side.add(link.from);
                     side.add(link.to);
                 }

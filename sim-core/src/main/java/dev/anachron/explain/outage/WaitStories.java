@@ -1,5 +1,8 @@
 package dev.anachron.explain.outage;
 
+import java.util.Comparator;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
@@ -50,7 +53,7 @@ public final class WaitStories {
                 : new Causes(ways, false, all.effective(), all.planned());
     }
 
-    /** Only the longest wait is told, so that the cause at the end is its own. */
+    /** The story of the longest wait, which the causes are about. */
     public static List<Claim> ofWaits(String subject, Dossier run, Causes causes) {
         Dossier part = Waits.worstPart(subject, run);
         return part.trace().events().isEmpty()
@@ -58,6 +61,26 @@ public final class WaitStories {
                 : Waits.longest(subject, part).stream()
                         .flatMap(wait -> tell(wait, new StoryBuilder(part, causes)).stream())
                         .toList();
+    }
+
+    /** If the told outage was over before any fault struck the running cluster: the longest one after that. */
+    public static List<Claim> afterFault(String subject, OutageClaim.Outage told, Dossier run, Causes causes) {
+        Dossier part = Waits.worstPart(subject, run);
+        List<Span<FaultChanged>> strikes = part.timeline().faults().stream()
+                .filter(strike -> strike.fromNanos() > 0 && causes.effective().test(strike.began()))
+                .toList();
+        if (strikes.isEmpty() || strikes.get(0).fromNanos() <= told.atNanos()) {
+            return List.of();
+        }
+        Causes unknown = new Causes(List.of(), false, causes.effective(), causes.planned());
+        return Waits.waits(subject, part).stream()
+                .filter(wait -> strikes.stream().anyMatch(strike -> strike.overlapNanos(wait.fromNanos(), wait.toNanos()) > 0))
+                .filter(wait -> wait.fromNanos() > told.atNanos())
+                .max(Comparator.comparingLong(Waits.Wait::nanos))
+                .stream()
+                .flatMap(wait -> tell(wait, new StoryBuilder(part, unknown)).stream())
+                .filter(claim -> claim.atNanos() > told.atNanos())
+                .toList();
     }
 
     private static List<Claim> tell(Waits.Wait wait, StoryBuilder story) {
@@ -97,7 +120,7 @@ public final class WaitStories {
                                         || path instanceof Path.Leaderless
                                         || path instanceof Path.PutOff),
                         awaited)
-                .filter(path -> !(path instanceof Path.Silent))
+                .filter(path -> !(path instanceof Path.Silent || path instanceof Path.Asked))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package dev.anachron.explain.story;
 
+import dev.anachron.explain.Claims;
+
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -66,6 +68,10 @@ public final class Explanation {
                             !isTold && !LargestBreach.isAboutNeedlessFault(remark, claims, causes))
                     .ifPresent(claims::add);
         }
+        new Claims(claims)
+                .first(OutageClaim.Outage.class)
+                .filter(told -> Waits.isAbout(subject))
+                .ifPresent(told -> claims.addAll(WaitStories.afterFault(subject, told, run, causes)));
         return List.copyOf(claims);
     }
 

@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import java.util.stream.Stream;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.outage.Obstacles;
 import dev.anachron.explain.OutageClaim;
@@ -55,12 +57,7 @@ record ObstacleSentences(Notation say) {
                             ? " fell silent with " + (one ? "a faulty disk" : "faulty disks")
                             : (one ? ", a traitor," : ", as traitors,") + " sent nothing");
         } else if (claim instanceof OutageClaim.Sides sides) {
-            return "the partition left " + say.name(sides.client()) + " with "
-                    + (2 * sides.reached() <= sides.total() ? "only " : "") + sides.reached()
-                    + " of the " + sides.total() + " nodes"
-                    + (2 * sides.reached() < sides.total()
-                            ? ""
-                            : ", cut off from " + say.names(sides.far()));
+            return sides(sides);
         } else if (claim instanceof OutageClaim.TimerDrift drift) {
             return (drift.nodes().size() == 1 ? "the clock" : "the clocks") + " and timers of "
                     + say.names(drift.nodes())
@@ -87,13 +84,25 @@ record ObstacleSentences(Notation say) {
         String longest = SimTime.length(timeouts.longestNanos());
         String limit = shortest.equals(longest) ? shortest : shortest + " to " + longest;
         String who = say.names(timeouts.parties());
-        if (timeouts.answerNanos() > timeouts.longestNanos()) {
+        boolean one = timeouts.parties().size() == 1;
+        if (timeouts.answerNanos() > 0) {
             return "a round trip of " + SimTime.length(timeouts.answerNanos())
-                    + " was longer than the time-out of " + who + " (" + limit + ")";
+                    + " was longer than the time-out of " + who + " (" + limit + "), so "
+                    + (one ? "it" : "they") + " kept starting over";
         }
         return timeouts.count() == timeouts.parties().size()
-                ? who + " timed out only after " + limit
-                : who + " timed out " + Notation.times(timeouts.count()) + ", each time after "
-                        + limit;
+                ? "the time-out of " + who + " (" + limit + ") " + (one ? "ran out only at " : "did not run out before ") + SimTime.moment(timeouts.atNanos())
+                : who + " timed out " + Notation.times(timeouts.count()) + (one ? "" : " in all") + ", with time-outs of " + limit;
+    }
+
+    /** The trace shows that no message passed, but not that none could have. */
+    private String sides(OutageClaim.Sides sides) {
+        boolean few = sides.total() > 2 && !sides.isMajority(sides.near());
+        String nodes = " of the " + sides.total() + " nodes";
+        return "the partition left "
+                + say.names(Stream.concat(Stream.ofNullable(sides.client()), sides.near().stream()).toList())
+                + (few && sides.isMajority(sides.far()) ? " (only " + sides.near().size() + nodes + ")" : "")
+                + " out of touch with " + (sides.far().size() > 3 ? "the other nodes" : say.names(sides.far()))
+                + (few && !sides.isMajority(sides.far()) ? ", so no side had " + (sides.total() / 2 + 1) + nodes : "");
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import java.util.Comparator;
+
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.outage.OutageStory;
 import dev.anachron.explain.Path;
@@ -23,8 +25,7 @@ record OutageSentences(Notation say) {
         if (claim instanceof OutageClaim.Outage outage) {
             return "So " + outcome(outage) + stretches(outage) + end(outage);
         } else if (claim instanceof Stretch stretch) {
-            return "In the next " + SimTime.length(stretch.nanos()) + ", " + clause(stretch, ALL, 1)
-                    + ".";
+            return step(stretch);
         } else if (claim instanceof OutageClaim.Elections elections) {
             return "So " + outcome(elections) + (elections.count() > 2 ? ". For example, " : ": ")
                     + clause(elections.typical()) + ".";
@@ -39,8 +40,14 @@ record OutageSentences(Notation say) {
         return "Meanwhile " + new ObstacleSentences(say).clause(claim) + ".";
     }
 
+    /** Refusals have a step of their own. */
+    private String step(Stretch stretch) {
+        boolean refused = stretch.obstacles().stream().limit(2).anyMatch(Path.Refused.class::isInstance);
+        return when(stretch) + clause(stretch, ALL, refused ? 1 : 2) + ".";
+    }
+
     String outcome(OutageClaim.Outage outage) {
-        String length = SimTime.length(outage.atNanos() - outage.fromNanos());
+        String length = SimTime.length(outage.nanos());
         Operation slow = outage.slow();
         return slow != null
                         && (slow.command() instanceof Command.Write
@@ -60,15 +67,15 @@ record OutageSentences(Notation say) {
     /** The longest stretch, and the others that took a quarter of the time and had another obstacle. */
     private String stretches(OutageClaim.Outage outage) {
         List<Stretch> all = outage.byLength();
-        long nanos = outage.atNanos() - outage.fromNanos();
+        long nanos = outage.nanos();
         if (all.isEmpty()) {
             return ".";
         }
         Stretch longest = all.get(0);
-        return (10 * longest.nanos() >= 9 * nanos ? ": " : ". In the " + when(longest))
+        return (10 * longest.nanos() >= 9 * nanos ? ": " : ". " + when(longest))
                 + clause(longest, ALL, ALL) + "."
                 + others(outage)
-                        .map(one -> " In the " + when(one)
+                        .map(one -> " " + when(one)
                                 + new ObstacleSentences(say).all(one.obstacles(), 1) + ".")
                         .collect(Collectors.joining());
     }
@@ -77,15 +84,20 @@ record OutageSentences(Notation say) {
         List<Stretch> all = outage.byLength();
         return all.stream()
                 .skip(1)
-                .filter(one -> 4 * one.nanos() >= outage.atNanos() - outage.fromNanos()
+                .filter(one -> (4 * one.nanos() >= outage.nanos() || isBlackout(one))
                         && !one.obstacles().isEmpty()
                         && !OutageStory.gists(all.get(0).obstacles())
-                                .contains(OutageStory.gists(one.obstacles()).get(0)));
+                                .contains(OutageStory.gists(one.obstacles()).get(0)))
+                .sorted(Comparator.comparing(one -> !isBlackout(one)));
     }
 
+    private static boolean isBlackout(Stretch stretch) {
+        return stretch.obstacles().stream().anyMatch(one -> one instanceof Path.Stopped stopped && stopped.down().size() == stopped.total());
+    }
+
+    /** A silence has its own times, and may have begun before its stretch. */
     private static String when(Stretch stretch) {
-        return SimTime.length(stretch.nanos()) + " from " + SimTime.moment(stretch.atNanos())
-                + " on, ";
+        return stretch.claims().allMatch(Path.Silent.class::isInstance) ? "" : "Between " + SimTime.moment(stretch.atNanos()) + " and " + SimTime.moment(stretch.untilNanos()) + ", ";
     }
 
     private static String end(OutageClaim.Outage outage) {
@@ -99,11 +111,7 @@ record OutageSentences(Notation say) {
                             : "")
                     + ".";
         }
-        return !healed
-                ? ""
-                : afterNanos < SimTime.MILLI
-                        ? " The wait ended with the fault."
-                        : " The wait ended " + SimTime.length(afterNanos) + " after the fault did.";
+        return healed && 10 * afterNanos > outage.nanos() ? " The outage outlasted the fault by " + SimTime.length(afterNanos) + "." : "";
     }
 
     /** {@code n1 waited for a majority, but n2 and n3 were down}, with at most this many waits and obstacles. */
@@ -115,10 +123,8 @@ record OutageSentences(Notation say) {
                         .toList()
                 : stretch.waits();
         String wait = told.stream()
-                .map(one -> one instanceof Path.Leaderless
-                                && one.untilNanos() - one.atNanos() == stretch.nanos()
-                        ? "no node led"
-                        : new PathSentences(say).clause(one))
+                .filter(one -> !isOwnWork(one, stretch))
+.map(one -> waiting(one, stretch, waits == ALL))
                 .collect(Collectors.joining("; "));
         String obstacle = new ObstacleSentences(say).all(stretch.obstacles(), obstacles);
         if (wait.isEmpty() || obstacle.isEmpty()) {
@@ -127,15 +133,31 @@ record OutageSentences(Notation say) {
         Path last = told.get(told.size() - 1);
         if (last instanceof Path.Silent) {
             return obstacle + ", and " + wait;
+        } else if (stretch.obstacles().get(0) instanceof Path.Messages some && some.end() == Path.End.LATE && some.fault() == null) {
+            return wait + ", and " + obstacle;
         }
         return wait
-                + (last instanceof Path.Waited
+                + (last instanceof Path.Waited || last instanceof Path.Asked
                                 || (last instanceof Path.PutOff off
                                         && off.answer() instanceof Response.Redirect to
                                         && to.leader() != null)
                         ? ", but "
                         : " while ")
                 + obstacle;
+    }
+
+    /** That a node kept a request goes without saying if its slow work comes next. */
+    private static boolean isOwnWork(Path wait, Stretch stretch) {
+        return wait instanceof Path.Unanswered kept
+                && stretch.obstacles().stream().limit(1).anyMatch(one -> one instanceof Path.SlowWork work && kept.by().equals(List.of(work.node())));
+    }
+
+    private String waiting(Path wait, Stretch stretch, boolean dated) {
+        if (wait instanceof Path.Leaderless && wait.untilNanos() - wait.atNanos() == stretch.nanos()) {
+            return "no node led";
+        }
+        boolean late = wait instanceof Path.Waited && 10 * (wait.atNanos() - stretch.atNanos()) > stretch.nanos();
+        return new PathSentences(say).clause(wait) + (dated && late ? " (first at " + SimTime.moment(wait.atNanos()) + ")" : "");
     }
 
     String clause(OutageClaim.LeaderLost lost) {

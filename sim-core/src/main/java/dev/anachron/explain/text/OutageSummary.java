@@ -1,5 +1,10 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.explain.Claims;
+import dev.anachron.trace.FaultType;
+
+import dev.anachron.base.SimTime;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.OutageClaim;
@@ -20,21 +25,24 @@ record OutageSummary(Notation say) implements Summary {
     @Override
     public Optional<String> outcome(List<Claim> story) {
         OutageSentences words = new OutageSentences(say);
-        return all(story, OutageClaim.Outage.class)
-                .findFirst()
-                .map(words::outcome)
-                .or(() -> all(story, OutageClaim.Elections.class).findFirst().map(words::outcome));
+        return OutageClaim.Outage.chief(story)
+                .map(chief -> new Claims(story).all( OutageClaim.Outage.class)
+                        .findFirst()
+                        .filter(first -> first.atNanos() < chief.atNanos())
+                        .map(first -> "besides an earlier outage of " + SimTime.length(first.nanos()) + ", ")
+                        .orElse("") + words.outcome(chief))
+                .or(() -> new Claims(story).all( OutageClaim.Elections.class).findFirst().map(words::outcome));
     }
 
     /** A stretch by itself has a cause, too, for the captions of pictures. */
     @Override
     public Optional<String> cause(List<Claim> story) {
         OutageSentences words = new OutageSentences(say);
-        return all(story, Stretch.class)
+        return OutageClaim.Outage.chief(story).map(chief -> chief.stretches().stream()).orElseGet(() -> new Claims(story).all( Stretch.class))
                 .max(Comparator.comparingLong(Stretch::nanos))
                 .map(longest -> cause(longest, story)
                         + trigger(longest.obstacles(), longest.atNanos(), story))
-                .or(() -> all(story, OutageClaim.Elections.class)
+                .or(() -> new Claims(story).all( OutageClaim.Elections.class)
                         .findFirst()
                         .map(all -> (all.count() > 2 ? "in one case " : "")
                                 + words.clause(all.typical())
@@ -55,26 +63,24 @@ record OutageSummary(Notation say) implements Summary {
                 && obstacles.stream()
                         .anyMatch(one -> (one instanceof OutageClaim.HeartbeatsWentOn && waits == 0)
                                 || (one instanceof OutageClaim.TimedOut late && late.count() > 1));
-        boolean plain = !second.isEmpty()
-                && obstacles.stream()
-                        .anyMatch(
-                                one -> one instanceof Path.Stopped stopped && stopped.noMajority());
-        if (waits > 1 && !timed && !plain) {
+        boolean plain = obstacles.stream()
+                .anyMatch(one -> (one instanceof Path.Stopped stopped && stopped.noMajority() && !second.isEmpty())
+                        || (one instanceof OutageClaim.Sides sides && !sides.isMajority(sides.near()) && obstacles.size() > 1));
+        if (waits > 1 && obstacles.size() < 2 && !plain) {
             return words.clause(longest, 2, 1) + second;
         }
         return words.clause(longest, timed || plain || obstacles.size() > 2 ? 0 : 1, 3) + second;
     }
 
     private String second(Stretch longest, List<Claim> story) {
-        return all(story, OutageClaim.Outage.class)
-                .flatMap(OutageSentences::others)
+        return OutageClaim.Outage.chief(story).stream().flatMap(OutageSentences::others)
                 .findFirst()
                 .map(other -> (other.atNanos() > longest.atNanos() ? "; later " : "; before that, ")
                         + new ObstacleSentences(say).all(other.obstacles(), 1))
                 .orElse("");
     }
 
-    /** The confirmed faults, if the obstacles show none. */
+    /** The confirmed faults, if the obstacles show none, and those of the disks of nodes that were down. */
     private static String trigger(List<Claim> obstacles, long atNanos, List<Claim> story) {
         boolean shown = obstacles.stream()
                 .anyMatch(one -> !(one instanceof Path.Refused
@@ -84,20 +90,19 @@ record OutageSummary(Notation say) implements Summary {
                         || one instanceof Path.More
                         || one instanceof OutageClaim.RareHeartbeats
                         || (one instanceof Path.Messages some && some.fault() == null)));
-        List<String> faults = all(story, Conclusion.Cause.class)
+        List<String> faults = new Claims(story).all( Conclusion.Cause.class)
                 .flatMap(cause -> cause.ways().stream())
                 .limit(1)
                 .flatMap(way -> way.faults().stream())
                 .filter(strike -> strike.atNanos() <= atNanos)
+                .filter(strike -> !shown || (strike.description().type() == FaultType.DISK
+                        && new Claims(obstacles).all(Path.Stopped.class).flatMap(stopped -> stopped.down().stream()).anyMatch(strike.description().parties()::contains)))
                 .map(Notation::faultAt)
                 .distinct()
                 .toList();
-        return shown || faults.isEmpty()
+        return faults.isEmpty()
                 ? ""
                 : ", after " + Enumerations.all(StoryBuilder.last(faults, 2));
     }
 
-    private static <C extends Claim> Stream<C> all(List<Claim> story, Class<C> kind) {
-        return story.stream().filter(kind::isInstance).map(kind::cast);
-    }
 }

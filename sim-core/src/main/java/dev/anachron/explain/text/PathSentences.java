@@ -22,7 +22,7 @@ record PathSentences(Notation say) {
         if (path instanceof Path.Messages messages) {
             return Notation.capitalised((until.isEmpty() ? "" : until.strip() + ", ")
                             + (messages.count() == 1 ? "one" : Digits.grouped(messages.count()))
-                            + " " + messages(messages))
+                            + " " + messages(messages, messages.by().equals(messages.to())))
                     + ".";
         } else if (path instanceof Path.Refused refused) {
             return refusal(refused)
@@ -72,7 +72,7 @@ record PathSentences(Notation say) {
 
     String clause(Path path) {
         if (path instanceof Path.Messages messages) {
-            return (messages.count() == 1 ? "one " : "") + messages(messages);
+            return (messages.count() == 1 ? "one " : "") + messages(messages, messages.to().stream().filter(messages.by()::contains).count() > 1);
         } else if (path instanceof Path.Refused refused) {
             return refusal(refused) + " (" + refused.why() + ")";
         } else if (path instanceof Path.PutOff answers) {
@@ -89,9 +89,9 @@ record PathSentences(Notation say) {
         } else if (path instanceof Path.NeverStood) {
             return "no node stood for election";
         } else if (path instanceof Path.Silent silent) {
-            return say.name(silent.client()) + (silent.paused() ? " was paused, and" : "")
-                    + " sent no further request for "
-                    + SimTime.length(silent.untilNanos() - silent.atNanos());
+            return silence(silent);
+        } else if (path instanceof Path.Asked asked) {
+            return say.name(asked.client()) + " had asked " + (asked.only() ? "only " : "") + say.names(asked.nodes());
         } else if (path instanceof Path.Stopped stopped) {
             return stopped(stopped);
         } else if (path instanceof Path.SlowWork work) {
@@ -103,8 +103,12 @@ record PathSentences(Notation say) {
         return "no node led for " + SimTime.length(path.untilNanos() - path.atNanos());
     }
 
-    /** Continues a number. */
-    private String messages(Path.Messages some) {
+    /** Continues a number; mutual messages are told without their directions. */
+    private String messages(Path.Messages some, boolean mutual) {
+        boolean among = mutual && some.by().size() > 1 && some.end() != Path.End.RECEIVER_DOWN && some.end() != Path.End.RECEIVER_PAUSED;
+        List<NodeId> from = among ? Tally.union(some.by(), some.to()) : some.by();
+        String route = (!among ? " from " : from.size() == 2 ? " in both directions between " : " among ") + say.names(from);
+        String to = among ? "" : " to " + say.names(some.to());
         String noun = switch (some.purpose()) {
             case REQUEST -> "request";
             case ANSWER -> "answer";
@@ -117,30 +121,37 @@ record PathSentences(Notation say) {
         String took = SimTime.length(some.tookNanos()) + (one ? "" : " on average");
         return noun
                 + (one ? "" : "s")
-                + (isAmong(some) ? " among " : " from ")
-                + say.names(some.by())
+                + route
                 + switch (some.end()) {
                     case RECEIVER_DOWN ->
                         " went to " + say.names(some.to()) + ", " + receivers + "down";
                     case RECEIVER_PAUSED ->
                         " went to " + say.names(some.to()) + ", " + receivers + "paused";
                     case LOST ->
-                        to(some) + were + " lost"
+                        to + were + " lost"
                                 + (fault != null
                                                 && fault.description().type() == FaultType.PARTITION
                                         ? " in the partition"
                                         : "");
-                    case QUEUE_FULL -> to(some) + were + " dropped from a full queue";
-                    case HELD -> to(some) + were + " held back";
+                    case QUEUE_FULL -> to + were + " dropped from a full queue";
+                    case HELD -> to + were + " held back";
                     case LATE ->
-                        to(some) + (some.tookNanos() == 0 ? were + " delayed" : " took " + took);
+                        to + (some.tookNanos() == 0 ? were + " delayed" : " took " + took);
                     case UNDER_WAY ->
-                        to(some) + were + " still on " + (one ? "its" : "their") + " way when "
+                        to + were + " still on " + (one ? "its" : "their") + " way when "
                                 + (one ? "it was" : "they were") + " needed"
                                 + (some.tookNanos() == 0 ? "" : ", and took " + took);
-                    case GIVEN_UP -> to(some) + " came when the client had given up";
-                    case IGNORED -> to(some) + " told of it, but it was not stored";
+                    case GIVEN_UP -> to + " came when the client had given up";
+                    case IGNORED -> to + " told of it, but it was not stored";
                 };
+    }
+
+    private String silence(Path.Silent silent) {
+        NodeId asked = silent.asked();
+        return say.name(silent.client())
+                + (silent.paused() ? " was paused, and" : asked == null ? "" : ", having asked " + say.name(asked) + " at " + SimTime.moment(silent.atNanos()) + ",")
+                + " sent no further request for " + SimTime.length(silent.untilNanos() - silent.atNanos())
+                + (silent.gaveUp() ? " and then gave up" : "");
     }
 
     /** A reason speaks of one node. */
@@ -148,14 +159,11 @@ record PathSentences(Notation say) {
         return nodes.size() > 1 ? "each " : "";
     }
 
-    private String to(Path.Messages some) {
-        return isAmong(some) ? "" : " to " + say.names(some.to());
-    }
 
     private String refusal(Path.Refused refused) {
         String nodes = say.names(refused.by()) + (refused.by().size() > 1 ? " each" : "");
         if (refused.type().isEmpty() && refused.to().equals(refused.by())) {
-            return nodes + " did not follow its usual rule";
+            return nodes + " lowered its guarantee";
         }
         boolean mutual =
                 refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);
@@ -178,12 +186,6 @@ record PathSentences(Notation say) {
         return response instanceof Response.Behind ? "I am behind" : "what you have seen is lost";
     }
 
-    private static boolean isAmong(Path.Messages some) {
-        return some.by().size() > 1
-                && some.by().equals(some.to())
-                && some.end() != Path.End.RECEIVER_DOWN
-                && some.end() != Path.End.RECEIVER_PAUSED;
-    }
 
     /** The first slow work, with the other nodes whose work took as long. */
     String work(List<Path.SlowWork> all) {
@@ -197,7 +199,7 @@ record PathSentences(Notation say) {
                 .allMatch(one -> Math.abs(one.nanos() - first.nanos()) < SimTime.MILLI);
         return say.names(nodes) + " " + each(nodes) + "needed " + (equal ? "" : "about ")
                 + SimTime.length(first.nanos())
-                + (first.wrote() ? " for one write to its disk" : " for one piece of work");
+                + (first.wrote() ? " for one write to " + (nodes.size() == 1 ? "its disk" : "disk") : " for one piece of work");
     }
 
     private String stopped(Path.Stopped stopped) {
@@ -210,9 +212,11 @@ record PathSentences(Notation say) {
             return (all.size() == 1 ? "the only node" : "all nodes") + " (" + say.names(all) + ")"
                     + state;
         }
-        return 2 * all.size() >= stopped.total()
-                ? all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")"
-                        + state + (stopped.noMajority() ? ", which left no majority" : "")
-                : say.names(all) + state;
+        if (stopped.noMajority()) {
+            return all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")" + state + ", which left no majority";
+        }
+        return stopped.down().isEmpty() || stopped.paused().isEmpty()
+                ? say.names(all) + state
+                : say.names(stopped.down()) + Notation.were(stopped.down().size()) + " down, with " + say.names(stopped.paused()) + " paused";
     }
 }

@@ -46,6 +46,7 @@ final class PrimaryBackupNode implements Node {
                 all.settings(),
                 all.saved());
         this.replica = new Replica(context);
+        replica.reasons.watchedBy(replica.rules.watchers(all.nodes()));
         this.replication = new Replication(replica);
         this.watched = new Watched(replica, replication);
         this.failover = new Failover(replica, replication);

@@ -11,6 +11,7 @@ import java.util.List;
 /** Says why a replica refuses or waits, for stories. Nothing here changes a run. */
 final class Reasons {
     private final Replica replica;
+    private List<NodeId> watchers = List.of();
 
     // Every change may give one of these, so they are made once.
     private final Described backups = to -> to.value(backups() + " to acknowledge the change");
@@ -18,6 +19,11 @@ final class Reasons {
 
     Reasons(Replica replica) {
         this.replica = replica;
+    }
+
+    /** The context of a replica leaves the watchers out. */
+    void watchedBy(List<NodeId> nodes) {
+        watchers = nodes;
     }
 
     // Primaries and backups
@@ -102,7 +108,13 @@ final class Reasons {
                     request.client(),
                     to -> to.word(
                             "it was a backup, and without failover it never took over by itself"));
+        } else if (replica.rules.failover() == Rules.Failover.WATCHERS) {
+            out.refuses(request.client(), to -> to.value("it was a backup, which only " + watchers() + " could promote"));
         }
+    }
+
+    private String watchers() {
+        return (watchers.size() == 1 ? "the watcher " : "the watchers ") + NodeId.list(watchers);
     }
 
     void refusesWithoutLease(Request request, Outbox out) {

@@ -60,7 +60,8 @@ record Need(List<Share> shares) {
         for (Share share : shares) {
             List<NodeId> among =
                     replicas.stream().filter(share.among()::contains).toList();
-            parts.add(share.count() + " of the replicas (" + NodeId.list(among) + ")");
+            boolean all = share.count() == among.size() && among.size() > 2;
+            parts.add((all ? "all " : "") + share.count() + " of the replicas (" + NodeId.list(among) + ")");
         }
         return String.join(" and ", parts);
     }

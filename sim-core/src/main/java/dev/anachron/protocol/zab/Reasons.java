@@ -16,7 +16,7 @@ final class Reasons {
     // Every request gives one of these, so they are made once.
     private final Described quorum = to -> to.value(quorum() + " to store the transaction");
     private final Described leader =
-            to -> to.value("the leader " + leader() + ", to which it had forwarded the request");
+            to -> to.value("the leader " + leader() + " to handle the forwarded request");
 
     Reasons(Peer peer) {
         this.peer = peer;
@@ -32,9 +32,7 @@ final class Reasons {
         if (1 + looking.votes().count(looking.vote()) >= peer.context.majority()) {
             return "another node to lead, since it never took itself for the leader, even with a majority";
         }
-        NodeId chosen = looking.vote().leader();
-        return "a majority to vote for "
-                + (chosen.equals(peer.self()) ? "it" : chosen + ", as it did");
+        return "a majority to agree on a leader";
     }
 
     void refusesOldRound(NodeId voter, Outbox out) {
@@ -166,6 +164,6 @@ final class Reasons {
     private String quorum() {
         return peer.rules.followersNeeded(peer.context) < peer.context.majority()
                 ? "a majority"
-                : "a majority of the other nodes";
+                : peer.rules.followersNeeded(peer.context) + " followers (it did not count itself towards the majority)";
     }
 }

@@ -28,7 +28,7 @@ final class OutageArrows {
     private static final int OF_A_CLAIM_AT_MOST = 3;
     private static final double APART = 20;
     private static final double SLANT = 10;
-    private static final double HALF_BAR = 10;
+    private static final double HALF_BAR = 11;
 
     private record Arrow(Segment line, Role role, boolean arrives, String label) {}
 
@@ -121,7 +121,7 @@ final class OutageArrows {
                             x,
                             y + edge,
                             Math.min(scale.right(), x + length),
-                            cut ? cutY : endY - edge),
+                            cut ? cutY : endY - 1.25 * edge),
                     role,
                     arrives,
                     i == shown.size() - 1 ? label : ""));

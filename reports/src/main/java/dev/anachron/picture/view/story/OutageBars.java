@@ -62,10 +62,21 @@ final class OutageBars {
                         "leads " + Roles.reign(role.role()),
                         "leads");
             } else if (role.node().equals(node) && role.role().stands()) {
-                lane.add(role.fromNanos(), role.toNanos(), Role.FAINT, "asks for votes");
+                lane.addCandidacy(role);
             }
         }
         return lane.bars.values();
+    }
+
+    /** Attempts in a row share a bar, which has room for words. */
+    private void addCandidacy(RoleSpan role) {
+        Map.Entry<Long, Bar> before = bars.lowerEntry(role.fromNanos());
+        long fromNanos = role.fromNanos();
+        if (before != null && before.getValue().role == Role.FAINT && before.getValue().toNanos == fromNanos) {
+            fromNanos = before.getKey();
+            bars.remove(fromNanos);
+        }
+        add(fromNanos, role.toNanos(), Role.FAINT, "asks for votes", "stands");
     }
 
     private void addObstacle(Claim claim, NodeId node) {

@@ -197,16 +197,15 @@ final class OutageDiagram {
                                 strike.toNanos(),
                                 Role.FAULT,
                                 List.of(
-                                        "network cut: " + Counts.of(sides.reached(), "node")
-                                                + " above, " + (sides.total() - sides.reached())
-                                                + " below",
+                                        "network cut: " + Counts.of(sides.near().size(), "running node") + " above, " + sides.far().size() + " below",
                                         "network cut")),
                         cutY));
     }
 
     private void drawBar(OutageBars.Bar bar, double y) {
         Box box = scale.box(bar.fromNanos(), bar.toNanos(), 0, y - BAR / 2, BAR);
-        if (box.width() < 1) {
+        // Only its words say what a faint bar is.
+        if (box.width() < (bar.role() == Role.FAINT ? TEXT.width(bar.texts().get(bar.texts().size() - 1)) + 8 : 1)) {
             return;
         }
         boolean dark = bar.role() == Role.LEADER || bar.role() == Role.VIOLATION;
@@ -216,13 +215,16 @@ final class OutageDiagram {
                 bar.texts().get(0));
         canvas.box(new Style.Paint(bar.role(), Pen.THIN), box, "");
         Lettering look = dark ? Lettering.of(14, true, Role.PAPER) : TEXT;
-        bar.texts().stream()
-                .filter(text -> look.width(text) + 8 <= box.width()
-                        && !arrows.cross(new Box(box.x(), y - 6, look.width(text) + 8, 12)))
-                .findFirst()
-                .ifPresentOrElse(
-                        text -> canvas.text(look, Anchor.START, box.x() + 5, y + 5, text),
-                        () -> labelBelow(bar, box));
+        for (String text : bar.texts()) {
+            double room = look.width(text) + 8;
+            for (double x = box.x(); x + room <= box.right(); x += BAR) {
+                if (!arrows.cross(new Box(x, y - 6, room, 12))) {
+                    canvas.text(look, Anchor.START, x + 5, y + 5, text);
+                    return;
+                }
+            }
+        }
+        labelBelow(bar, box);
     }
 
     /** A short bar of the mechanism still needs its words, if the lanes leave room for them. */

@@ -45,15 +45,21 @@ record OutageScene(
 
     static Optional<OutageScene> of(Dossier run, List<Claim> story) {
         Narrator narrator = new Narrator(run);
+        return OutageClaim.Outage.chief(story)
+                .map(outage -> new OutageScene(part(run, outage.shard()), story, new Interval(outage.fromNanos(), outage.atNanos()), outage.client(),
+                        outage.stretches().stream().map(one -> episode(one, narrator)).toList()))
+                .or(() -> ofElections(run, story, narrator));
+    }
+
+    private static Episode episode(OutageClaim.Stretch stretch, Narrator narrator) {
+        return new Episode(new Interval(stretch.atNanos(), stretch.untilNanos()), stretch.claims().toList(),
+                "Here " + narrator.cause(List.of(stretch)).orElse("") + ".");
+    }
+
+    private static Optional<OutageScene> ofElections(Dossier run, List<Claim> story, Narrator narrator) {
         List<Episode> episodes = new ArrayList<>();
         for (Claim claim : story) {
-            if (claim instanceof OutageClaim.Stretch one) {
-                episodes.add(new Episode(
-                        new Interval(one.atNanos(), one.untilNanos()),
-                        one.claims().toList(),
-                        "In these " + SimTime.length(one.nanos()) + ", "
-                                + narrator.cause(List.of(one)).orElse("") + "."));
-            } else if (claim instanceof OutageClaim.LeaderLost lost) {
+            if (claim instanceof OutageClaim.LeaderLost lost) {
                 long sinceNanos = lost.silentNanos() > 0
                         ? lost.atNanos() - lost.silentNanos()
                         : lost.obstacles().stream()
@@ -64,13 +70,7 @@ record OutageScene(
                         Stream.concat(Stream.of(claim), lost.obstacles().stream())
                                 .toList(),
                         narrator.sentence(lost).text()));
-            } else if (claim instanceof OutageClaim.Outage outage) {
-                return Optional.of(new OutageScene(
-                        part(run, outage.shard()),
-                        story,
-                        new Interval(outage.fromNanos(), outage.atNanos()),
-                        outage.client(),
-                        episodes));
+            
             } else if (claim instanceof OutageClaim.Elections all) {
                 return Optional.of(new OutageScene(
                         part(run, all.shard()),
@@ -157,8 +157,7 @@ record OutageScene(
         return (far
                         ? Stream.concat(
                                 nodes,
-                                beyond.stream()
-                                        .filter(party -> !all.contains(party))
+                                sides().stream().flatMap(sides -> sides.farClients().stream())
                                         .limit(1))
                         : Stream.concat(Stream.ofNullable(client), nodes))
                 .toList();
