@@ -135,9 +135,10 @@
      *
      * @param {!Flight} flight
      * @param {!Array<!MessageMark>} placed
+     * @param {!Array<!CardTag>} tags
      * @return {!MessageMark}
      */
-    placeMessage(flight, placed) {
+    placeMessage(flight, placed, tags) {
       const route = this.routes.route(flight.from, flight.to);
       const length = lengthOf(route);
       const lost = flight.phase === 'lost';
@@ -145,8 +146,10 @@
       const reach = lost ? this.reach(flight, route) : Infinity;
       const along = reach < Infinity ? reach : flight.share * length;
       const spots = spotsNear(route, along, 6);
-      const isFree = (/** !Spot */ one) => one.along <= reach && placed.every(other => distance(one, other.spot) >= DOT);
-      const spot = spots.find(isFree) || [1, -1, 2, -2].map(lane => aside(spots[0], lane * (DOT + 1))).find(isFree) || spots[0];
+      const isFree = (/** !Spot */ one) => one.along <= reach && placed.every(other => distance(one, other.spot) >= DOT)
+        && tags.every(tag => gap(tag.box, boxAt(one, DOT, DOT)) >= 0);
+      const lanes = length < 4 * DOT ? [1, -1] : [];
+      const spot = spots.find(isFree) || lanes.map(lane => aside(spots[0], lane * (DOT + 1))).find(isFree) || spots[0];
       return { flight, spot, way: part(route, 0, lost ? spot.along : length), label: null };
     }
 
@@ -178,7 +181,7 @@
       const used = new Map();
       flights.forEach(flight => {
         const ends = [flight.from, flight.to].sort((a, b) => a - b);
-        messages.push(this.placeMessage(flight, messages));
+        messages.push(this.placeMessage(flight, messages, wantedTags));
         if (!this.network.isCut(flight.from, flight.to)
             && !this.lasting.some(link => ends.includes(link.from) && ends.includes(link.to))) {
           used.set(ends.join(' '), this.link(ends[0], ends[1]));
