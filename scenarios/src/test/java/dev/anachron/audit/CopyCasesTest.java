@@ -47,7 +47,7 @@ class CopyCasesTest {
         gossip-clock        | durability       | a's write x=1 won                                              | the clock of n3 was 700 ms behind     | timestamp 0.801 s
         own-count           | durability       | version number wins, and 2 is greater than 1                   | the greater version number            | version 2
         pbft-two-liars      | linearizable     | Byzantine n3 and n4 & f+1 = 2 equal replies & had not waited   | believes 2 equal replies              | Byzantine
-        order-reversed      | durability       | its disk did not have insert cart="milk" & not yet flushed     | when the power failed                 |
+        order-reversed      | durability       | its disk did not have insert cart="milk"                       | when the power failed                 |
         geo-ryw             | read-your-writes | from us to au took 400 ms                                      | au answered before it had the write   |
         no-overlap          | linearizable     | before any other node had confirmed it                         | read quorum of 1 (n3) did not overlap | confirmed
         half-written        | linearizable     | n2 looked only at its own copy, which had write x=2            | had reached only n1 and n2            | answered
@@ -72,6 +72,8 @@ class CopyCasesTest {
         late-replay         | read-your-writes | in its log                                                     | 200 ms after receiving it             |
         split-quorums       | linearizable     | to n3, n4 and n5 were lost                                     | R + W ≤ N                             |
         check-then-write    | double-claims    | So both took seat                                              | checking and writing were two steps   |
+        unflushed           | durability       | had not yet flushed                                            | when the power failed                 |
+        time-to-live        | linearizable     | from its cache                                                 | for 1 s (its time to live)            |
         """)
     void aStory(String name, String subject, String steps, String cause, @Nullable String drawn)
             throws Exception {

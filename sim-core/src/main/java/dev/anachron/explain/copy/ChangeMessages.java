@@ -99,11 +99,12 @@ record ChangeMessages(
                         refusals.refusals().stream())
                 .limit(ENDS_AT_MOST)
                 .toList();
-        ends.forEach(story::add);
+        boolean byFault = ends.stream().anyMatch(end -> end instanceof Path.Messages some && carriers.isNeeded(some));
+        ends.stream()
+                .filter(end -> !(byFault && end instanceof Path.Messages some && some.end() == Path.End.IGNORED))
+                .forEach(story::add);
         if (!lacking.isEmpty()
-                && ends.stream()
-                        .noneMatch(end ->
-                                end instanceof Path.Messages some && carriers.isNeeded(some))) {
+                && !byFault) {
             others.ends().stream()
                     .filter(some -> story.causes.known() && others.isNeeded(some))
                     .min(Comparator.comparing((Path.Messages some) ->

@@ -49,6 +49,12 @@ public final class DivergenceStory {
         }
         Operation wrong =
                 MissedChange.of(one, List.of(one), story.part).change() != null ? one : other;
+        UnnotedLosses unnoted = new UnnotedLosses(story);
+        if (unnoted.applies() && unnoted.tellMerge(one.command().key(), changedNanos, endNanos,
+                reason -> reason.node().equals(one.servedBy()) || reason.node().equals(other.servedBy()))) {
+            Stream.of(seen(one), seen(other)).forEach(story::add);
+            return story.end(changedNanos, endNanos, diverged);
+        }
         story.add(seen(wrong.equals(one) ? other : one));
         return ReadStory.of(wrong, List.of(wrong), diverged, story);
     }

@@ -107,7 +107,7 @@ final class CopyFaultSummary {
 
     /** The same as a further sentence, without its full stop. */
     String obstacleSentence() {
-        return messages().map(clause -> ". Before that, " + clause).orElse("");
+        return messages().map(clause -> ". Meanwhile, " + clause).orElse("");
     }
 
     /** The rule by which a node served an operation, as a clause. */
@@ -197,10 +197,12 @@ final class CopyFaultSummary {
 
     /** A node's own reason for not waiting for others, in brackets. */
     Optional<String> loweredGuarantee() {
+        return lowering().map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")");
+    }
+
+    Optional<Path.Refused> lowering() {
         return story.all(Path.Refused.class)
-                .filter(refused ->
-                        refused.by().equals(refused.to()) && refused.type().isEmpty())
-                .findFirst()
-                .map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")");
+                .filter(refused -> refused.by().equals(refused.to()) && refused.type().isEmpty())
+                .findFirst();
     }
 }

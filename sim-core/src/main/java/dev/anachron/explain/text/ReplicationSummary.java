@@ -128,8 +128,13 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     }
 
     private String failover(Copy.ElectedWithout without) {
+        String reader = story.first(Step.Answered.class)
+                .flatMap(answered -> faults.rule(answered.operation()))
+                .map(rule -> ", and " + rule)
+                .orElse("");
         return ruleOfWriter()
-                .map(rule -> rule + ". Then " + say.name(without.node()) + " took over without the write")
+                .or(() -> faults.lowering().map(own -> say.names(own.by()) + " answered early: " + own.why()))
+                .map(rule -> rule + ". Then " + say.name(without.node()) + " took over without the write" + reader)
                 .or(() -> acknowledged().map(early -> early + ". Then " + tookOver(without)))
                 .orElseGet(() -> say.name(without.node())
                         + " took over with a log that lacked the write" + faults.obstacle());
@@ -143,8 +148,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .findFirst()
                 .map(then -> "the write was acknowledged when "
                         + (then.with().size() == 1 || !then.without().isEmpty() ? "only " : "")
-                        + say.names(then.with()) + " had it"
-                        + faults.loweredGuarantee().orElseGet(faults::obstacle));
+                        + say.names(then.with()) + " had it" + faults.obstacle());
     }
 
     private String tookOver(Copy.ElectedWithout without) {

@@ -118,7 +118,7 @@ final class Primary implements Node {
             take(change, out);
             sayIfLost(request.client(), change, out);
             if (command.answers()) {
-                RuleLog.note(out, request.client(), "decided from its own copy, without asking the other primaries");
+                RuleLog.note(out, request.client(), "decided from its own copy, without waiting for the other primaries");
             }
             context.peers().forEach(peer -> out.send(peer, new Changes(List.of(change))));
             answer(request, change, out);

@@ -158,7 +158,7 @@ final class Requests {
         } else if (!replica.log.has(read.atLeast())) {
             RuleLog.note(out, read.client(), "compared the session's token by its position alone, without its epoch");
         } else if (replica.role() instanceof Backup && replica.rules.replayNanos() > 0 && applied < replica.log.lastPosition()) {
-            RuleLog.note(out, read.client(), "executed each entry " + SimTime.length(replica.rules.replayNanos()) + " after receiving it");
+            RuleLog.note(out, read.client(), "was set to execute each entry only " + SimTime.length(replica.rules.replayNanos()) + " after receiving it");
         }
     }
 }
