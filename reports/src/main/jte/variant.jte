@@ -5,13 +5,14 @@
 @param PageView.Imprint imprint
 @param int film
 @param boolean pictured = false
+@param boolean named = true
 !{var id = variant.row().anchor();}
 !{var enlarged = !variant.timeline().closeHeading().isEmpty() && variant.glance().wide().isEmpty();}
 <section class="variant${pictured ? " shown" : variant.row().mark().wrong() ? " also" : ""}" id="${id}">
-<h2>${variant.row().name()} @template.outcome(row = variant.row())</h2>
+<h2>${named ? variant.row().name() + " " : ""}@template.outcome(row = variant.row())</h2>
 @if(!variant.row().story().isEmpty())<p class="about">${variant.row().story()}</p>@endif
 @if(!variant.row().distinction().phrases().isEmpty())<p class="changes">${variant.row().distinction().sentence()}</p>
-@elseif(!variant.row().changes().isEmpty())<p class="changes">Changed: @for(var change : variant.row().changes())<code>${change}</code> @endfor</p>@endif
+@elseif(!variant.row().changes().isEmpty())<details class="changes"><summary>What this variant changes in the scenario</summary>@for(var change : variant.row().changes())<code>${change}</code> @endfor</details>@endif
 @if(!variant.row().vacuous().isEmpty())<aside class="vacuous" aria-label="Vacuous run">
 <p class="flag">⚠ Vacuous: this run proves less than it seems to.</p>
 <ul>
