@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.picture.model.Drawing;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Evidence;
@@ -36,16 +38,19 @@ class ConsensusStoriesTest {
             pbft-no-certs                  | agreement                 | n1's ViewChange left out c2's write x=1 & n2 used that instance again
             zab-no-trunc                   | state-machine-safety      | n3 kept an entry of the old epoch 1 & x=1 of epoch 2, and c3's write x=1 of epoch 1
             single-member                  | durability                | n1 acknowledged app's write x=101 before saving it
-            rollback                       | durability                | its disk no longer had it
+            rollback                       | durability                | its disk no longer had it & set back
             shorter-log                    | leader-completeness       | n2 voted for n3, whose log was behind & n3 became leader
             longest-log                    | durability                | although the voter n3 had a newer one
             misplaced-entry                | state-machine-safety      | n2's AppendEntries had it at index
             paxos-execute-past-gaps        | state-machine-safety      | although index 1 was next
             raft-accept-stale-term         | acknowledged-entries-stay | that message was of an earlier term
-            raft-acknowledge-before-saving | acknowledged-entries-stay | and lost it in its crash & n2 crashed.
+            raft-acknowledge-before-saving | acknowledged-entries-stay | lost it in its crash & n2 crashed.
             raft-commit-old-term           | committed-in-own-term     | an entry of the old term 1 by counting its 2 copies
             raft-count-repeated-votes      | elected-by-quorum         | n3 counted n2's VoteReply a second time
             raft-discard-newer-entries     | leader-append-only        | when it took a snapshot
+            zab-no-discovery               | election-safety           | n3 took the epoch after its own last one
+            raft-truncate-always           | behind-for                | although n1 had that entry, too & had still not applied
+            obey-at-once                   | agreement                 | n4 obeyed the commander instead of the majority & n1 was disloyal
             """)
     void aCase(String name, String promise, String said) throws Exception {
         Scenario scenario = load(new Source(name, Files.readString(CASES.resolve(name + ".yaml"))));
@@ -58,10 +63,17 @@ class ConsensusStoriesTest {
             forgotten-vote     | forget-vote               | election-safety     | n2 forgot its vote in a restart
             two-configurations | change-before-own-commit  | leader-completeness | two quorums had no node in common
             retried-command    | snapshot-without-sessions | linearizable        | that the snapshot already included
-            when-chosen        | forget-promise            | agreement           | n2 agreed to ballot 13, forgot that in a restart
+            when-chosen        | forget-promise            | agreement           | n2 promised ballot 13, forgot that in a restart
             when-chosen        | count-refusals            | agreement           | although it was a refusal
             when-chosen        | reuse-ballot              | durability          | which it had already used before its restart
             five-acceptors     | mix-ballots               | agreement           | no majority had accepted in one ballot
+            half-a-cluster     | half-is-a-majority        | election-safety     | exactly half of the votes
+            forgotten-members  | snapshot-without-members  | leader-completeness | its snapshot kept no changes of members
+            joint-consensus    | in-one-step               | leader-completeness | several members in one step
+            view-change-rules  | no-commit-phase           | agreement           | as soon as the request was prepared
+            old-reign          | acknowledge-stale-round   | linearizable        | a message of an earlier term
+            long-lease         | lease-from-answer         | linearizable        | from the arrival of the answers
+            handed-over        | transfer-keeps-lease      | linearizable        | still used its lease
             """)
     void aScenarioOfTheCatalogue(String name, String variant, String promise, String said)
             throws Exception {
@@ -80,7 +92,8 @@ class ConsensusStoriesTest {
                 .orElseThrow();
         Judged judged = Judgement.within(
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
-        List<Claim> story = judged.claims(new Judged.Finding(promise, "", judged.verdict(promise)));
+        List<Claim> story = judged.claims(judged.limits().stream().filter(one -> one.checker().equals(promise)).findFirst()
+                .orElseGet(() -> new Judged.Finding(promise, "", judged.verdict(promise))));
         Narrator narrator = new Narrator(judged.dossier());
 
         assertThat(narrator.cause(story).orElse("")
@@ -89,8 +102,12 @@ class ConsensusStoriesTest {
         assertThat(story)
                 .filteredOn(ConsensusClaim.class::isInstance)
                 .allMatch(new Auditor(judged.dossier())::isTrue);
-        StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
-        assertThat(diagram.wide().omitted()).isEmpty();
-        assertThat(diagram.narrow().omitted()).isEmpty();
+        if (story.stream().anyMatch(ConsensusClaim.Decision.class::isInstance)) {
+            StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
+            for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
+                assertThat(drawing.omitted()).isEmpty();
+                assertThat(drawing.texts()).map(text -> text.words()).noneMatch(words -> words.endsWith("…"));
+            }
+        }
     }
 }

@@ -99,16 +99,15 @@ record LogAuditor(ConsensusAuditor trace) {
 
     private boolean hasItsFault(Forgot claim) {
         NodeId node = claim.noted().node();
-        List<FaultChanged> powerCuts = trace.all(FaultChanged.class)
-                .filter(one -> claim.saved() && one.description().type() == FaultType.POWER_CUT
-                        && trace.all(ProcessChanged.class).anyMatch(crash -> crash.fault() == one.fault()
-                                && crash.change() == ProcessChanged.Change.CRASHED
-                                && crash.node().equals(node) && crash.atNanos() == claim.crashNanos()))
+        long startNanos = trace.all(ProcessChanged.class)
+                .filter(one -> one.node().equals(node) && one.atNanos() >= claim.crashNanos() && one.change() == ProcessChanged.Change.RESTARTED)
+                .mapToLong(ProcessChanged::atNanos).findFirst().orElse(Long.MAX_VALUE);
+        List<FaultChanged> suspects = trace.all(FaultChanged.class)
+                .filter(one -> claim.saved() && one.began() && one.atNanos() <= startNanos && one.description().parties().contains(node))
+                .filter(one -> one.description().type() == FaultType.DISK
+                        || (one.description().type() == FaultType.POWER_CUT && one.atNanos() >= claim.crashNanos()))
                 .toList();
-        FaultChanged fault = claim.fault();
-        return fault == null ? powerCuts.isEmpty()
-                : powerCuts.contains(fault) || (claim.saved() && trace.auditor().isInTrace(fault)
-                        && fault.description().type() == FaultType.DISK && fault.description().parties().contains(node));
+        return claim.fault() == null ? suspects.size() != 1 : suspects.equals(List.of(claim.fault()));
     }
 
     /** The last index that a node found at its next start. */

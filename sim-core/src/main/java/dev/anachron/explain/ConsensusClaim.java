@@ -94,7 +94,7 @@ public sealed interface ConsensusClaim extends Claim {
      * A node stored and acknowledged an entry or a snapshot, and did not have it after a crash.
      *
      * @param saved whether it had written it to its disk
-     * @param fault for saved data, the last fault that had damaged that disk, or else the power cut; null for none
+     * @param fault for saved data, the power cut or the fault of that disk; null unless there is exactly one
      */
     record Forgot(long atNanos, Noted noted, boolean saved, long crashNanos, @Nullable FaultChanged fault)
             implements ConsensusClaim, Decision {}

@@ -139,8 +139,9 @@ public final class StoryBuilder {
         new Claims(List.copyOf(steps))
                 .all(ConsensusClaim.Decision.class)
                 .forEach(one -> goBackFrom(one.noted()));
-        addDisturbedCauses();
-        addFaults(sinceNanos, untilNanos);
+        decisions().rule().ifPresent(this::add);
+ addDisturbedCauses();
+ addFaults(sinceNanos, untilNanos);
         List<Claim> all = new ArrayList<>(steps);
         all.removeIf(decisions()::covers);
         all.removeAll(MinorFaults.of(new Claims(all)));

@@ -1,5 +1,7 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.FaultDescription;
@@ -53,21 +55,19 @@ public record DiskSteps(NodeFacts facts) {
                 : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos, null));
     }
 
+    /** Only a power cut or a faulty disk loses saved data, so a single such fault is the one. */
     private @Nullable FaultChanged fault(NodeId node, long crashNanos) {
         ClusterTimeline timeline = facts.part().timeline();
-        List<FaultChanged> strikes = timeline.faults().stream().map(Span::began).toList();
-        return timeline.crashes(node, crashNanos).findFirst()
-                .flatMap(crash -> strikes.stream()
-                        .filter(one -> one.atNanos() <= crash.toNanos() && damages(one.description(), node))
-                        .reduce((one, later) -> later)
-                        .or(() -> strikes.stream()
-                                .filter(one -> one.fault() == crash.began().fault() && one.description().type() == FaultType.POWER_CUT)
-                                .findFirst()))
-                .orElse(null);
+        List<FaultChanged> suspects = timeline.crashes(node, crashNanos).limit(1)
+                .flatMap(crash -> timeline.faults().stream().map(Span::began).filter(strike -> mayLoseData(strike, crash)))
+                .toList();
+        return suspects.size() == 1 ? suspects.get(0) : null;
     }
 
-    private static boolean damages(FaultDescription fault, NodeId node) {
-        return fault.type() == FaultType.DISK && fault.lies() && fault.parties().contains(node);
+    private static boolean mayLoseData(FaultChanged strike, Span<ProcessChanged> crash) {
+        FaultDescription fault = strike.description();
+        return (fault.type() == FaultType.DISK || (fault.type() == FaultType.POWER_CUT && strike.atNanos() >= crash.fromNanos()))
+                && strike.atNanos() <= crash.toNanos() && fault.parties().contains(crash.began().node());
     }
 
     private static boolean has(Saved saved, Noted stored) {

@@ -1,5 +1,10 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.trace.Reason;
+
+import dev.anachron.base.MemberList;
+import java.util.stream.Stream;
+
 import dev.anachron.explain.NodeClaim;
 
 import dev.anachron.explain.Claim;
@@ -71,6 +76,27 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .toList();
     }
 
+    /** The rule that a node gave for a decision of the story, or else for a change of members before an election. */
+    public Optional<Claim> rule() {
+        List<Reason> rules = facts.part().trace().reasons().stream().filter(one -> one.kind() == Reason.Kind.ACTS).toList();
+        if (rules.isEmpty() || story.has(Copy.Rule.class)) {
+            return Optional.empty();
+        }
+        List<Noted> decisions = story.all(Decision.class).filter(one -> one instanceof Elected || one instanceof Quorum).map(Decision::noted).toList();
+        List<Noted> changes = story.last(Elected.class).stream()
+                .flatMap(elected -> facts.upTo(elected.noted()))
+                .filter(noted -> noted.fact() instanceof Fact.Append append && append.content() instanceof MemberList)
+                .toList();
+        // Of two leaders, the later one is the intruder; of two values, the earlier one was not safe.
+        return behind(decisions, rules).reduce((one, later) -> story.has(Elected.class) ? later : one)
+                .or(() -> behind(changes, rules).reduce((one, later) -> later))
+                .map(rule -> new Copy.Rule(rule.atNanos(), rule));
+    }
+
+    private static Stream<Reason> behind(List<Noted> some, List<Reason> rules) {
+        return rules.stream().filter(rule -> some.stream().anyMatch(noted -> noted.cause() == rule.cause() && noted.node().equals(rule.node())));
+    }
+
     private List<Claim> ofEntry(Fact.Append entry, long untilNanos, boolean lost) {
         Events events = facts.part().trace().events();
         if (events.hasNoted(Fact.Accepted.class)) {
@@ -132,7 +158,8 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                                     one.noted().equals(noted) && !(one instanceof Miscounted))
                     || (noted.fact() instanceof Fact.Voted
                             && !story.has(VotedTwice.class)
-                            && story.has(Decision.class));
+                            && story.all(Elected.class).anyMatch(one -> one.voters().contains(noted.node())
+                                    && NodeFacts.epoch(one.noted()) == NodeFacts.epoch(noted)));
         } else if (step instanceof Copy.Gone gone) {
             return (gone.event() instanceof Noted
                             && (story.has(Proposed.class)

@@ -186,9 +186,9 @@ record ConsensusSentences(Notation say) {
         if (!forgot.saved()) {
             return " before saving it, and later lost it in its crash" + at;
         } else if (fault != null && fault.description().type() == FaultType.POWER_CUT) {
-            return " before its disk had synced it, and later lost it in the power cut" + at;
+            return " before it was flushed to disk, and later lost it in the power cut at " + SimTime.moment(fault.atNanos());
         }
-        return " and saved it, but no longer had it after its crash" + at
+        return ", but its disk no longer had it after its crash" + at
                 + (fault == null ? "" : " (" + fault.description().label() + ")");
     }
 

@@ -85,6 +85,10 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> altered(story)
                         .map(lie ->
                                 lie + minority(story).map(few -> ", and " + few).orElse("")))
+                .or(() -> story.all(Copy.Rule.class)
+                        .filter(rule -> rule.reason().party().equals(rule.reason().node()))
+                        .findFirst()
+                        .map(rule -> new CopySentences(say).rule(rule) + members(story).map(two -> ". Then " + two).orElse("")))
                 .or(() -> ofBallots(story))
                 .or(() -> ofQuorums(story))
                 .or(() -> story.first(RuleBroken.class)

@@ -129,16 +129,6 @@ final class BlockingStory {
         tellOne(queue);
     }
 
-    /** If the waiting client's own coordinator stopped during the vote, tells how its locks blocked others for most of that time. */
-    void tellStoppedCoordinator(Waits.Wait wait) {
-        longest(steps.index.all().filter(one -> one.operation.invokedNanos() < wait.toNanos() && one.operation.returnedNanos() > wait.fromNanos()))
-                .filter(queue -> 2 * queue.nanos() >= wait.nanos() && queue.holder().operation.client().equals(wait.client()))
-                .filter(queue -> obstacle(queue).filter(step -> step.is(Voted.class)).flatMap(vote -> stop(queue, vote)).isPresent())
-                .ifPresent(queue -> {
-                    tell(queue);
-                    steps.tellEnd(queue.holder().operation);
-                });
-    }
 
     private Optional<ProcessChanged> stop(Queue queue, JournalEntry obstacle) {
         return coordinator(queue.holder(), obstacle).map(node -> steps.run.timeline().stop(node, queue.middleNanos())).map(Span::began);

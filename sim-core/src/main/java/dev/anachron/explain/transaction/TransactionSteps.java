@@ -58,9 +58,6 @@ final class TransactionSteps {
         told.put(entry.index(), entry);
     }
 
-    boolean isEmpty() {
-        return told.isEmpty();
-    }
 
     /** Tells all of these steps or none. Earlier offers go first. */
     void offer(Stream<JournalEntry> entries) {

@@ -60,12 +60,7 @@ public final class TransactionStories {
         } else if (subject.equals(MONEY)) {
             tellMissingMoney(steps);
         } else if (Waits.isAbout(subject)) {
-            Waits.longest(subject, run).ifPresent(wait -> {
-                tellWait(wait, steps);
-                if (steps.isEmpty() && !Waits.isLatency(subject)) {
-                    new BlockingStory(steps).tellStoppedCoordinator(wait);
-                }
-            });
+            Waits.longest(subject, run).ifPresent(wait -> tellWait(wait, steps));
         } else if (!subject.equals(Storm.PROMISE) && !Checkers.isOfSteps(subject)) {
             tellAnomaly(subject, verdict, steps);
         }

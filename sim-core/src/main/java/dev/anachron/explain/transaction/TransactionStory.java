@@ -33,7 +33,8 @@ public final class TransactionStory {
         Dossier run = story.part;
         Map<String, Operation> byName = TransactionNames.of(run.history());
         List<Operation> involved = Stream.concat(blamed.stream(), overdrawer(blamed, byName)).distinct().toList();
-        List<Reported> steps = new ArrayList<>();
+        involved.forEach(operation -> TransactionNumbers.of(run).of(operation.id()));
+ List<Reported> steps = new ArrayList<>();
         for (Noted noted : run.trace().events().noted(Fact.Progress.class)) {
             Operation operation = byName.get(name(noted));
             if (operation != null && involved.contains(operation)) {

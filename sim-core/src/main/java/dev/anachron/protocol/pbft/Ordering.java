@@ -1,5 +1,7 @@
 package dev.anachron.protocol.pbft;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.pbft.PbftDurable.Prepared;
@@ -175,7 +177,20 @@ final class Ordering {
             replica.broadcast(new Commit(at, proposal.digest()), out);
         }
         if (isCommittedLocal(proposal)) {
+            if (out.keepsLog() && !replica.knows(at.position())) {
+                explainDecision(Votes.count(votes(at).commits, proposal.digest()), out);
+            }
             replica.decide(at.position(), proposal.order(), out);
+        }
+    }
+
+    private void explainDecision(long commits, Outbox out) {
+        if (commits < rules.quorum()) {
+            RuleLog.note(out, replica.self(), "decided as soon as the request was prepared, with " + commits + " of the " + rules.quorum()
+                    + " commits that make it outlast a view change");
+        } else if (2 * rules.quorum() <= rules.replicas() + rules.liars()) {
+            RuleLog.note(out, replica.self(), "took " + rules.quorum() + " of the " + rules.replicas()
+                    + " replicas for a quorum, so two quorums need not share an honest one");
         }
     }
 

@@ -131,6 +131,9 @@ final class Broadcasts {
             Leader.Progress follower = leader.find(from);
             if (follower != null) {
                 long round = server.rules.acknowledgedRound(reply, leader.rounds.latest());
+                if (round > leader.rounds.latest()) {
+                    leader.foreignRound = Math.max(leader.foreignRound, round);
+                }
                 follower.acknowledges(round);
                 acknowledge(leader);
             }

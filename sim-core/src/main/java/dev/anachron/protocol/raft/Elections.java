@@ -178,6 +178,7 @@ final class Elections {
             return;
         }
         long term = server.currentTerm();
+        Shortcuts.ofElection(server, candidate.grants(), out);
         Leader leader = new Leader(term, server);
         server.become(leader, out);
         reasons.knowsLeader();

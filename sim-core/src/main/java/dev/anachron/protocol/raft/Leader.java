@@ -142,6 +142,9 @@ final class Leader implements Role {
     /** Whether any server has been asked to stand in this term: voters ignore the lease then. */
     boolean hasSentTimeoutNow;
 
+    /** For stories: the highest round that was acknowledged before this leader had begun it. */
+    transient long foreignRound;
+
     Leader(long term, Server server) {
         this.term = term;
         this.heardNanos = server.nowNanos();

@@ -156,6 +156,7 @@ final class Membership {
     }
 
     private void change(Leader leader, Configuration next, Outbox out) {
+        Shortcuts.ofChange(server, next, out);
         server.append(next, out);
         leader.reconfigure(server);
         broadcasts.broadcast(leader, out);

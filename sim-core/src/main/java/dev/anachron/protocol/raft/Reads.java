@@ -64,6 +64,7 @@ final class Reads {
         long round = leader.rounds.acknowledged();
         for (LeaderReads.Confirming read : leader.reads.takeConfirmed(round)) {
             ReadBasis basis = new ReadBasis.ReadIndex(read.readIndex(), read.round());
+            Shortcuts.ofRead(server, leader, read.request().client(), false, out);
             answer(read.request(), basis, out);
         }
     }
@@ -104,6 +105,7 @@ final class Reads {
             if (checkedBefore) {
                 answer(request, leaseOnArrival(leader), out);
             } else if (mayServeUnderLease(leader)) {
+                Shortcuts.ofRead(server, leader, request.client(), true, out);
                 answer(request, lease(leader), out);
             } else {
                 confirmLeadership(leader, request, out);

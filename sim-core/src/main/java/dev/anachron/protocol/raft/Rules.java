@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * mistakes.
  */
 record Rules(Set<Bug> bugs) {
-    private boolean has(Bug bug) {
+    boolean has(Bug bug) {
         return bugs.contains(bug);
     }
 

@@ -388,6 +388,12 @@ final class Server {
         isMemberItself = isMember(self());
     }
 
+    /** Whether it is back at the first members for lack of those of its snapshot. */
+    boolean hasForgottenMembers() {
+        return !rules.snapshotsHoldMembers() && snapshot != null
+                && configurationIndex <= log.base().position() && members().equals(firstMembers);
+    }
+
     /** The configuration as of an entry of the log. */
     Configuration configurationAt(long index) {
         long last = lastConfigurationUpTo(index);

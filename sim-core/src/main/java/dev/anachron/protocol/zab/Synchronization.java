@@ -1,5 +1,7 @@
 package dev.anachron.protocol.zab;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.zab.Role.Following;
 import dev.anachron.protocol.zab.ZabMessage.Ack;
@@ -32,6 +34,7 @@ final class Synchronization {
     /** {@link Bug#NO_DISCOVERY}. */
     void skip(Leading leading, Outbox out) {
         leading.epoch = peer.currentEpoch() + 1;
+        RuleLog.note(out, peer.self(), "took the epoch after its own last one, without asking a majority for theirs");
         peer.enterEpoch(leading.epoch, out);
         broadcast.begin(leading, out);
     }

@@ -202,11 +202,11 @@ final class LogDiagram {
             canvas.box(new Style.Paint(cell.colour(), Pen.PALE), box, cell.text());
             canvas.box(
                     cell.settled()
-                            ? new Style.Paint(Role.MARK, Pen.OUTLINE)
+                            ? new Style.Paint(Role.MARK, Pen.THICK)
                             : new Style.Paint(cell.colour(), Pen.THIN),
                     box,
                     "");
-            centre(cell.text(), PLAIN, cell.column(), x, base);
+            centre(PLAIN.width(cell.text()) + 1 <= box.width() ? cell.text() : cell.brief(), PLAIN, cell.column(), x, base);
         }
         double end = edges[edges.length - 1];
         if (row.more()) {

@@ -28,6 +28,10 @@ record LogTable(
      */
     record Row(String node, boolean acts, String state, List<Cell> cells, boolean more) {}
 
-    /** An entry, an accepted value or a vote. */
-    record Cell(int column, String text, Role colour, boolean settled) {}
+    /**
+     * An entry, an accepted value or a vote.
+     *
+     * @param brief for a column that is too narrow for the text
+     */
+    record Cell(int column, String text, String brief, Role colour, boolean settled) {}
 }

@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.trace.FaultType;
+
+import dev.anachron.base.MemberList;
+
 import dev.anachron.explain.evidence.NodeFacts;
 
 import java.util.Comparator;
@@ -158,7 +162,7 @@ final class LogTables {
                                 : step instanceof Step.Processes some
                                         && some.fault() == strike.fault()
                                         && some.atNanos() == strike.atNanos()))
-                .sorted(Comparator.comparing(strike -> !strike.description().lies()))
+                .sorted(Comparator.comparing(strike -> strike.description().type() != FaultType.DISK && !strike.description().lies()))
 .map(strike -> strike.description().label()).distinct().toList();
     }
 
@@ -216,7 +220,7 @@ final class LogTables {
                 .toList();
         return candidates.stream()
                 .map(one -> new LogTable.Cell(
-                        candidates.indexOf(one), "for " + one, colour(one), false))
+                        candidates.indexOf(one), "for " + one, one.name(), colour(one), false))
                 .toList();
     }
 
@@ -230,7 +234,7 @@ final class LogTables {
                 .map(noted -> (Fact.Accepted) noted.fact())
                 .map(last -> new LogTable.Cell(
                         0,
-                        era + " " + text(last.proposal(), last.value()),
+                        era + " " + text(last.proposal(), last.value()), text(last.proposal(), last.value()),
                         colour(last.value()),
                         own.stream()
                                 .anyMatch(noted -> noted.fact() instanceof Fact.Chosen chosen
@@ -250,12 +254,12 @@ final class LogTables {
                         column,
                         index == position
                                 ? text(entry.entry(), entry.content())
-                                : Long.toString(epoch),
+                                : Long.toString(epoch), Long.toString(epoch),
                         colour(epoch),
                         index <= Math.max(log.committed(), log.applied().position())));
             } else if (index <= log.base().position()) {
                 cells.add(new LogTable.Cell(
-                        column, index == position ? "snapshot" : "", Role.FAINT, false));
+                        column, index == position ? "snapshot" : "", "", Role.FAINT, false));
             }
         }
         return cells;
@@ -266,7 +270,7 @@ final class LogTables {
         return version.epoch() + ": "
                 + (shown instanceof Command.Write write
                         ? write.key() + "=" + write.value().text()
-                        : shown.text());
+                        : shown instanceof MemberList ? "members" : shown.text());
     }
 
     private Role colour(Object key) {
@@ -282,7 +286,9 @@ final class LogTables {
         RoleSpan role = part.timeline().role(node, step.atNanos());
         if (acts && step instanceof Forgot forgot) {
             return forgot.saved() ? "saved" : "unsaved";
-        } else if (acts && step instanceof BrokePromise broke) {
+        } else if (acts && step instanceof Committed) {
+ return "commits";
+ } else if (acts && step instanceof BrokePromise broke) {
             return "promised " + broke.ballot();
         } else if (acts && step instanceof ConsensusClaim.Reported) {
             return story.first(Proposed.class)
