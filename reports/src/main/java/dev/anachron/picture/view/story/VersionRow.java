@@ -40,9 +40,12 @@ record VersionRow(
         }
 
         String fitted(Lettering look, double width) {
-            return look.width(prefix + text) <= width
-                    ? prefix + text
-                    : TextWidth.cut(text, look, width);
+            if (look.width(prefix + text) <= width) {
+                return prefix + text;
+            }
+            // A long value keeps its closing quote, so that it reads as an excerpt.
+            String end = text.endsWith("\"") && look.width(text) > width ? "\"" : "";
+            return TextWidth.cut(text, look, width - look.width(end)) + end;
         }
     }
 
