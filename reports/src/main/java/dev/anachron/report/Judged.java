@@ -1,5 +1,7 @@
 package dev.anachron.report;
 
+import dev.anachron.base.SimTime;
+
 import dev.anachron.base.Command;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -188,8 +190,15 @@ public record Judged(
         boolean told = findings.stream().anyMatch(this::explains);
         return limits().stream()
                 .filter(finding ->
-                        isAlwaysTold(finding) || ((isUnmet(finding) || !told) && hasStory(finding)))
+                        isAlwaysTold(finding)
+                                || ((isUnmet(finding) || !(told || isQuick(finding))) && hasStory(finding)))
                 .toList();
+    }
+
+    /** An ordinary latency raises no question. */
+    private boolean isQuick(Finding limit) {
+        return Waits.isLatency(limit.checker())
+                && Waits.longestNanos(limit.checker(), dossier) < 20 * SimTime.MILLI;
     }
 
     private boolean isAlwaysTold(Finding limit) {
