@@ -57,12 +57,13 @@ class OutageCasesTest {
             all-accepted-lost    | Accepted messages | a majority of the acceptors | heartbeats
             long-sync-limit      | the time-out of n1 and n2 (2 s) did not run out before | and 2.988 s | round trip
             votes-lost           | VoteReply messages among n1, n2 and n3 | ran out only at | from n1 and n3 to
-            cache-layer-down     | n2 was down | outlasted the fault by 332 ms | given up
+            cache-layer-down     | (its own had expired), but n2 was down | outlasted the fault by 332 ms | given up
             only-watcher         | which only the watcher n3 could promote | n1 and n3 were down | election
             rolling-crashes      | later all nodes | no majority | each time
             far-replica          | in both directions between n1 and n3 took 70 ms | all 3 of the replicas | one Put
             even-split           | so no side had 3 of the 5 nodes | n1 was down | given up
-            crash-after-slow-start | was down | crashed. | without any fault
+            crash-after-slow-start | n1 was down | got no answer for 736 ms | without any fault
+            three-sides          | were lost in the partition | only 2 of the 5 nodes | c1, n1
             """)
     void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid)
             throws Exception {

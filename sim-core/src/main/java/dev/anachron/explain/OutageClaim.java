@@ -94,6 +94,11 @@ public sealed interface OutageClaim extends Claim {
         public boolean isMajority(List<NodeId> side) {
             return 2 * side.size() > total;
         }
+
+        /** Whether these messages were sent within the far side. */
+        public boolean isBeyond(Path.Messages some) {
+            return far.containsAll(some.by()) && far.containsAll(some.to());
+        }
     }
 
     /** The clocks by which nodes measure time-outs had the wrong speed; see {@link ClockLine#driftPpb}. */

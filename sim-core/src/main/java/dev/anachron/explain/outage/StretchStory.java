@@ -69,7 +69,7 @@ final class StretchStory {
             addRefusal();
             addHeartbeats();
         }
-        addRefusalBeyond();
+        addObstacleBeyond();
         if (obstacles.stream().anyMatch(Path.Refused.class::isInstance)) {
             obstacles.removeIf(Path.NeverStood.class::isInstance);
         }
@@ -115,14 +115,16 @@ final class StretchStory {
     }
 
     /** Why the majority on the other side of a partition had no leader of its own. */
-    private void addRefusalBeyond() {
+    private void addObstacleBeyond() {
         new Claims(obstacles)
                 .first(OutageClaim.Sides.class)
                 .filter(sides -> sides.client() == null
                         && sides.isMajority(sides.far())
                         && story.timeline().leaderships().stream()
                                 .noneMatch(led -> sides.far().contains(led.node()) && led.overlapNanos(time.fromNanos(), time.toNanos()) > 0))
-                .flatMap(sides -> finder.paths().refusals(time, sides.far()).stream().filter(finder::recurs).findFirst())
+                .flatMap(sides -> Stream.<Path>concat(
+ found.messages(some -> sides.isBeyond(some) && some.fault() != null ? 0 : -1).stream(),
+ finder.paths().refusals(time, sides.far()).stream()).filter(one -> finder.recurs(one) && !obstacles.contains(one)).findFirst())
                 .ifPresent(obstacles::add);
     }
 

@@ -1,5 +1,8 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.explain.Claims;
+import java.util.Optional;
+
 import java.util.stream.Stream;
 
 import dev.anachron.explain.Claim;
@@ -18,12 +21,12 @@ record ObstacleSentences(Notation say) {
 
     /** Without those that repeat another one. */
     static List<Claim> distinct(List<Claim> obstacles) {
-        boolean split = obstacles.stream().anyMatch(OutageClaim.Sides.class::isInstance);
+        Optional<OutageClaim.Sides> split = new Claims(obstacles).first(OutageClaim.Sides.class);
         boolean impatient = obstacles.stream().anyMatch(OutageClaim.TimedOut.class::isInstance);
         List<Path.SlowWork> slow = slowWork(obstacles);
         return obstacles.stream()
                 .filter(one -> !(one instanceof Path.Messages some
-                        && ((split && Obstacles.isCut(some))
+                        && ((split.filter(sides -> !sides.isBeyond(some)).isPresent() && Obstacles.isCut(some))
                                 || (impatient && some.end() == Path.End.GIVEN_UP))))
                 .filter(one -> slow.indexOf(one) <= 0)
                 .toList();

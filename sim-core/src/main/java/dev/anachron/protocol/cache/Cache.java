@@ -1,5 +1,7 @@
 package dev.anachron.protocol.cache;
 
+import dev.anachron.spi.internal.RuleLog;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -44,6 +46,8 @@ final class Cache implements Node {
 
     /** Every miss waits for it, so it is made once. */
     private final transient Described freshCopy;
+
+    private final transient Described renewal;
 
     private final long ttlNanos;
     private final long retryNanos;
@@ -91,6 +95,7 @@ final class Cache implements Node {
                 ? nodes.get(nodes.indexOf(context.self()) - 1)
                 : nodes.get(0);
         this.freshCopy = new Phrase("a fresh copy from " + source);
+        this.renewal = new Phrase("a fresh copy from " + source + " (its own had expired)");
         this.ttlNanos = settings.duration("ttl");
         this.retryNanos = settings.duration("fetch-timeout");
         this.gossipNanos = settings.duration("gossip");
@@ -138,10 +143,13 @@ final class Cache implements Node {
     private void ask(String key, Asker asker, Outbox out) {
         Entry entry = entries.get(key);
         if (entry != null && age(entry) < ttlNanos) {
+            if (out.keepsLog()) {
+                RuleLog.note(out, asker.who(), rule(key, entry));
+            }
             answer(key, entry, asker, out);
             return;
         }
-        out.waits(asker.who(), freshCopy);
+        out.waits(asker.who(), entry == null ? freshCopy : renewal);
         Fetching under = fetching.get(key);
         if (under == null) {
             fetching.put(key, new Fetching(now(), new ArrayList<>(List.of(asker))));
@@ -299,5 +307,17 @@ final class Cache implements Node {
                 new NodeState.Fields().put("entries", entries.size()).list(),
                 List.of(),
                 RoleKind.OTHER);
+    }
+
+    /** Why it still uses a copy, for stories. */
+    private String rule(String key, Entry entry) {
+        if (entry.version().compareTo(changed.getOrDefault(key, Version.NONE)) < 0) {
+            return "had kept a copy that arrived after the news of a newer version";
+        }
+        String rule = "used each copy for " + SimTime.length(ttlNanos) + " (its time to live)";
+        if (bugs.contains(Bug.RENEW_BY_GOSSIP) && gossipNanos > 0) {
+            return rule + ", and began that time anew whenever another cache told of it";
+        }
+        return bugs.contains(Bug.FORGET_AGE) ? rule + ", however old it was on arrival" : rule;
     }
 }
