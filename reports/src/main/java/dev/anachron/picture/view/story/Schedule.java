@@ -221,8 +221,21 @@ final class Schedule {
         } else if (claim instanceof Forgotten lost) {
             band(CellSentences.forgotten(lost), Role.VIOLATION, List.of(lost.write().entry().node()), row);
         } else {
-            band(narrator.sentence(claim).text(), Role.FAULT, claim instanceof Step.Processes some ? some.nodes() : List.of(), row);
+            band(fitting(claim, row), Role.FAULT, claim instanceof Step.Processes some ? some.nodes() : List.of(), row);
         }
+    }
+
+    /** The sentence of a fault, or else its label, or else its kind. */
+    private String fitting(Claim claim, Box row) {
+        List<String> texts = new ArrayList<>(List.of(narrator.sentence(claim).text()));
+        if (claim instanceof Step.Fault fault) {
+            String end = fault.event().began() ? "" : "over: ";
+            texts.add(end + fault.event().description().label());
+            texts.add(end + fault.event().description().type().noun());
+        } else if (claim instanceof Step.Clock wrong) {
+            texts.add("wrong clock of " + wrong.clock().node());
+        }
+        return texts.stream().filter(text -> TEXT.width(text) + 12 <= row.width()).findFirst().orElse(texts.get(0));
     }
 
     /** A fault or a loss spans all columns, unless it fits the column of its one node. */
