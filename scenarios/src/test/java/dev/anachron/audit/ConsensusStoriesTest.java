@@ -102,7 +102,7 @@ class ConsensusStoriesTest {
         assertThat(story)
                 .filteredOn(ConsensusClaim.class::isInstance)
                 .allMatch(new Auditor(judged.dossier())::isTrue);
-        if (story.stream().anyMatch(ConsensusClaim.Decision.class::isInstance)) {
+        if (story.stream().anyMatch(one -> one instanceof ConsensusClaim.Elected elected ? !elected.voters().isEmpty() : one instanceof ConsensusClaim.Decision)) {
             StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
             for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
                 assertThat(drawing.omitted()).isEmpty();

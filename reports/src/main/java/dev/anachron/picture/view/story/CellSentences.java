@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.Value;
+
 import dev.anachron.base.Action;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
@@ -151,7 +153,7 @@ final class CellSentences {
         List<Action> actions = done.actions();
         Action first = actions.get(0);
         Action last = actions.get(actions.size() - 1);
-        String value = Action.brief(last.value());
+        String value = brief(last.value());
         String text = switch (last.kind()) {
             case READ -> "read " + last.key() + " → " + value;
             case LOOKED, FOUND ->
@@ -206,6 +208,15 @@ final class CellSentences {
     static String waiting(Took wait) {
         return wait.who().name() + " waits for " + ((Waited) wait.step()).target() + " at "
                 + wait.entry().node();
+    }
+
+    /** Only the end of a list fits a cell. */
+    private static String brief(Value value) {
+        if (value instanceof Value.Listing list && list.values().size() > 2) {
+            int size = list.values().size();
+            return "[ … " + list.values().get(size - 2).text() + " " + list.values().get(size - 1).text() + " ]";
+        }
+        return Action.brief(value);
     }
 
     private static String key(Took write) {

@@ -93,7 +93,7 @@ final class LogTables {
                 .orElse(0L);
         this.election = story.all(Decision.class)
                 .filter(one -> one instanceof VotedTwice
-                        || (one instanceof Elected elected && elected.lacked() == null))
+                        || (one instanceof Elected elected && elected.lacked() == null && part.trace().events().hasNoted(Fact.Voted.class)))
                 .findFirst()
                 .map(one -> NodeFacts.epoch(one.noted()))
                 .orElse(-1L);
