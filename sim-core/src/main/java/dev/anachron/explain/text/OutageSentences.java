@@ -142,7 +142,7 @@ record OutageSentences(Notation say) {
                                         && off.answer() instanceof Response.Redirect to
                                         && to.leader() != null)
                         ? ", but "
-                        : stretch.obstacles().get(0) instanceof OutageClaim.TimedOut ? ", and " : " while ")
+                        : last instanceof Path.Leaderless || stretch.obstacles().get(0) instanceof OutageClaim.TimedOut ? "; " : " while ")
                 + obstacle;
     }
 

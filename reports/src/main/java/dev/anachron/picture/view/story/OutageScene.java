@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.outage.OutageStory;
+
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -47,13 +49,16 @@ record OutageScene(
         Narrator narrator = new Narrator(run);
         return OutageClaim.Outage.chief(story)
                 .map(outage -> new OutageScene(part(run, outage.shard()), story, new Interval(outage.fromNanos(), outage.atNanos()), outage.client(),
-                        outage.stretches().stream().map(one -> episode(one, narrator)).toList()))
+                        outage.stretches().stream().map(one -> episode(one, outage.stretches(), narrator)).toList()))
                 .or(() -> ofElections(run, story, narrator));
     }
 
-    private static Episode episode(OutageClaim.Stretch stretch, Narrator narrator) {
+    private static Episode episode(OutageClaim.Stretch stretch, List<OutageClaim.Stretch> all, Narrator narrator) {
+        // Obstacles that stay the same are told once.
+        boolean repeats = !stretch.waits().isEmpty()
+                && all.subList(0, all.indexOf(stretch)).stream().anyMatch(one -> OutageStory.gists(one.obstacles()).equals(OutageStory.gists(stretch.obstacles())));
         return new Episode(new Interval(stretch.atNanos(), stretch.untilNanos()), stretch.claims().toList(),
-                "Here " + narrator.cause(List.of(stretch)).orElse("") + ".");
+                "Here " + (repeats ? narrator.clauses(stretch.waits()) : narrator.cause(List.of(stretch)).orElse("")) + ".");
     }
 
     private static Optional<OutageScene> ofElections(Dossier run, List<Claim> story, Narrator narrator) {
