@@ -50,7 +50,7 @@ class ConsensusStoriesTest {
             raft-discard-newer-entries     | leader-append-only        | when it took a snapshot
             zab-no-discovery               | election-safety           | n3 took the epoch after its own last one
             raft-truncate-always           | behind-for                | although n1 had that entry, too & had still not applied
-            obey-at-once                   | agreement                 | n4 obeyed the commander instead of the majority & n1 was disloyal
+            obey-at-once                   | agreement                 | n4 obeyed the commander against the majority & n1 was disloyal
             """)
     void aCase(String name, String promise, String said) throws Exception {
         Scenario scenario = load(new Source(name, Files.readString(CASES.resolve(name + ".yaml"))));

@@ -181,7 +181,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
             return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
         }
         return step instanceof Step.Outdated
- ? story.all(Removed.class).anyMatch(Removed::outdated) || story.has(Miscounted.class) || story.has(Quorum.class)
+ ?  story.has(Miscounted.class) || story.has(Quorum.class)
                 : step instanceof Copy.InPlace && story.has(Quorum.class);
     }
 }

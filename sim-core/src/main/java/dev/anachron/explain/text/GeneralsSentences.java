@@ -58,7 +58,7 @@ record GeneralsSentences(Notation say) {
         }
         String name = say.name(decided.decision().node());
         if (decided.majority().isPresent()) {
-            return Optional.of(name + (decided.obeyed() ? " obeyed the commander instead of" : " decided against") + " the majority of its reports");
+            return Optional.of(name + (decided.obeyed() ? " obeyed the commander" : " decided") + " against the majority of its reports");
         }
         return Optional.of(name + " had no majority for any order"
                 + (decided.chosen().command() == null ? ", which means retreat"
