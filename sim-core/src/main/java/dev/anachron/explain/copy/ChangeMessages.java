@@ -49,7 +49,7 @@ record ChangeMessages(
         MessageEnds others = new MessageEnds(story, neededNanos);
         Reasons refusals = new Reasons();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
-        // Each later message of the same kind could have made up for a lost entry.
+        // Where a sender names an entry again, each later message could have made up for its loss.
         Set<List<Object>> sendingLog = new LinkedHashSet<>();
         Set<Integer> gaining = copies.gains.values().stream()
                 .filter(gain -> copies.got(gain.node()))
@@ -89,7 +89,7 @@ record ChangeMessages(
                 }
                 if (!carries || !wanted) {
                     others.follow(sent);
-                } else if (hasLog) {
+                } else if (hasLog && !gaining.contains(sent.cause())) {
                     sendingLog.add(link);
                 }
             }
