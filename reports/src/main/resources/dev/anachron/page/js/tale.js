@@ -132,7 +132,7 @@
       Anachron.share(share);
     }, signal);
     share.className = 'share';
-    items[0].parentElement.after(row);
+    items[0].parentElement.before(row);
     Anachron.atEnd(signal, function () { row.remove(); });
 
     function mark() {

@@ -110,7 +110,8 @@ class HiddenMistakesTest {
 
         assertThat(found.symptom().kind()).isEqualTo(Symptom.Kind.RULE);
         assertThat(wrong.met()).isTrue();
-        assertThat(Shrink.story(wrong, finding)).contains(found.symptom().reason());
+        assertThat(finding.verdict().reason()).isEqualTo(found.symptom().reason());
+        assertThat(Shrink.story(wrong, finding)).contains("That breaks the rule " + rule);
         assertThat(judged(draft.without("cluster.settings.bugs")).verdict(rule).status())
                 .isEqualTo(Status.VALID);
     }
