@@ -83,7 +83,7 @@ final class CopyFaultSummary {
             return mechanism;
         }
         return mechanism
-                + (others.size() == 1 ? ". The trigger was " : ". The triggers were ")
+                + (others.size() == 1 ? "; the trigger was " : "; the triggers were ")
                 + (others.size() > FAULTS_AT_MOST ? "several faults" : Enumerations.all(others));
     }
 
