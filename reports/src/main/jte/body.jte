@@ -26,7 +26,7 @@
 @endif
 <main>
 @for(var variant : ForSupport.of(page.variants()))
-@template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown())
+@template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown(), named = !page.unnamed())
 @endfor
 @if(!page.imprint().recorded())
 @template.comparison(page = page)
