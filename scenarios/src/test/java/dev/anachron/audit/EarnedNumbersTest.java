@@ -104,7 +104,7 @@ class EarnedNumbersTest {
         assertThat(ran.out())
                 .contains(
                         "nothing put lost-writes to the test",
-                        "0 lost writes, but nothing put it to the test.");
+                        "No acknowledged write was lost, but nothing put it to the test.");
     }
 
     @Test
