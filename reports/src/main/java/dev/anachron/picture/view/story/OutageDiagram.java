@@ -75,7 +75,7 @@ final class OutageDiagram {
                 .mapToDouble(party -> NAME.width(party.name()))
                 .max()
                 .orElse(0);
-        this.scale = new TimeScale(scene.shown(), Math.min(names, width / 5) + 12, width - 2);
+        this.scale = new TimeScale(scene.shown(), Math.min(names, width / 3) + 12, width - 2);
         this.arrows = new OutageArrows(scene, scale, lanes, cutY);
     }
 
