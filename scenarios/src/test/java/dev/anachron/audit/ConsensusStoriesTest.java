@@ -50,6 +50,10 @@ class ConsensusStoriesTest {
             raft-discard-newer-entries     | leader-append-only        | when it took a snapshot
             zab-no-discovery               | election-safety           | n3 took the epoch after its own last one
             raft-truncate-always           | behind-for                | although n1 had that entry, too & had still not applied
+            altered-command | state-machine-safety | c1's write x=1101 and the command write x=1104 (not what c1 had asked for)
+            fewer-members | leader-completeness | when n1 and n2 had it (2 of 3 members)
+            late-vote | election-safety | an earlier request (n2 had asked at 0.310 s)
+            refused-duplicate | agreement | n3 counted n1's Refused as consent
             obey-at-once                   | agreement                 | n4 obeyed the commander against the majority & n1 was disloyal
             """)
     void aCase(String name, String promise, String said) throws Exception {

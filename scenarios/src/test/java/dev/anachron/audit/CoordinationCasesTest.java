@@ -74,6 +74,12 @@ class CoordinationCasesTest {
     }
 
     @Test
+    void theVerdictSaysWhoReleasedALock() throws Exception {
+        assertThat(judged("late-release").verdict("mutual-exclusion").toString())
+                .contains("a release by ann had freed its lock");
+    }
+
+    @Test
     void aHoldIsNoJam() throws Exception {
         Judged judged = judged("held-answer");
 

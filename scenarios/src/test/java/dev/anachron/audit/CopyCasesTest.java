@@ -44,7 +44,7 @@ class CopyCasesTest {
         last-arrival        | convergence      | n1 got b's write x=2 after & n2 got a's write x=1 after        | each kept the one that arrived last   | x = 2
         drifting-primary    | durability       | the timestamp 1.551 s by its clock, which was 750 ms behind    | a's earlier write x=1                 | timestamp 2.001 s
         skewed-lww          | linearizable     | gave ann's write & 1.505 s is greater than 1.205 s             | the clock of n1 was 500 ms ahead      | timestamp 1.505 s
-        gossip-clock        | durability       | a's write x=1 won                                              | the clock of n3 was 700 ms behind     | timestamp 0.801 s
+        gossip-clock        | durability       | a's write x=1 ranked above                                              | the clock of n3 was 700 ms behind     | timestamp 0.801 s
         own-count           | durability       | version number wins, and 2 is greater than 1                   | the greater version number            | version 2
         pbft-two-liars      | linearizable     | Byzantine n3 and n4 & f+1 = 2 equal replies & had not waited   | believes 2 equal replies              | Byzantine
         order-reversed      | durability       | its disk did not have insert cart="milk"                       | when the power failed                 |
@@ -102,6 +102,25 @@ class CopyCasesTest {
                 assertThat(drawing.texts()).anyMatch(text -> text.words().contains(drawn));
             }
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            first-answer          | took the first answer           | refused the GetReply
+            unfenced-heartbeats   | n1 refused the Replicate of n2  | still on
+            routine-digest        | which had been made without it  | still on
+            ranked-before-meeting | x=702 ranked above              | won over
+            ring-at-once          | now used only the new ones      | writes to
+            """)
+    void noStorySaysWhatDidNotHappen(String name, String said, String unsaid) throws Exception {
+        Judged judged = judged(name);
+        for (Judged.Finding finding : judged.explained()) {
+            assertThat(judged.claims(finding))
+                    .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
+        }
+        assertThat(judged.explained().stream().map(judged::story).toList().toString())
+                .contains(said)
+                .doesNotContain(unsaid);
     }
 
     private static Judged judged(String name) throws Exception {

@@ -54,6 +54,7 @@ record LogAuditor(ConsensusAuditor trace) {
                                 && top != null
                                 && top.entry().epoch() < claim.epoch())
                 && claim.nodes() == trace.nodes().size()
+                && hasItsMembers(claim)
                 && trace.nodes().containsAll(claim.holders())
                 && trace.nodes().stream().allMatch(node -> {
                     Ledger.Book book = trace.book(claim.noted(), node);
@@ -61,6 +62,15 @@ record LogAuditor(ConsensusAuditor trace) {
                             || claim.holders().contains(node)
                                     == ConsensusAuditor.has(book, claim.entry());
                 });
+    }
+
+    /** A snapshot may hide the last change of members. */
+    private boolean hasItsMembers(Committed claim) {
+        if (!claim.members().isEmpty()) {
+            return isTrue(new Members(claim.atNanos(), claim.noted(), claim.members()));
+        }
+        return trace.before(claim.noted(), Noted.class).anyMatch(one -> one.fact() instanceof Fact.Snapshot)
+                || book(claim).log.values().stream().noneMatch(entry -> entry.content() instanceof MemberList);
     }
 
     boolean isTrue(Members claim) {
@@ -91,7 +101,8 @@ record LogAuditor(ConsensusAuditor trace) {
                                 && one.atNanos() <= claim.crashNanos()
                                 && committed(one) >= version.position());
         return saved == claim.saved()
- && hasItsFault(claim)
+ && trace.all(TraceEvent.Saved.class).findAny().isPresent()
+                && hasItsFault(claim)
                 && answered
                 && trace.crashed(stored.node(), claim.crashNanos(), claim.crashNanos() + 1)
                 && recovered(stored.node(), claim.crashNanos()) < version.position();

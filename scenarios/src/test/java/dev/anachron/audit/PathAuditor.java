@@ -70,6 +70,7 @@ final class PathAuditor {
                     && (refused.type().isEmpty()
                             || within(Delivered.class, claim)
                                     .anyMatch(one -> refused.by().contains(one.to())
+ && refused.to().contains(one.from())
                                             && one.message().type().equals(refused.type())))
                     && (refused.always()
                             || reasons(claim, Reason.Kind.REFUSES)
@@ -170,10 +171,17 @@ final class PathAuditor {
             case RECEIVER_PAUSED ->
                 was(sent.to(), ProcessChanged.Change.PAUSED, sent.atNanos(), endNanos);
             case HELD, LATE -> !(end instanceof Dropped) && endNanos > sent.atNanos();
-            case UNDER_WAY -> !(end instanceof Dropped);
+            case UNDER_WAY -> !(end instanceof Dropped) && isNews(sent);
             case IGNORED -> end instanceof Delivered;
             case GIVEN_UP -> end instanceof Delivered answer && hasGivenUp(answer);
         };
+    }
+
+    /** Nobody needs a message that it has handled before. */
+    private boolean isNews(Sent sent) {
+        return trace.of(Delivered.class)
+                .takeWhile(one -> one.atNanos() < sent.atNanos())
+                .noneMatch(one -> one.from().equals(sent.from()) && one.to().equals(sent.to()) && one.message().equals(sent.message()));
     }
 
     /** Whether the operation for which the client had first sent this request had ended without an answer. */

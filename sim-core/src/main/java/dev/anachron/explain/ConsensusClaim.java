@@ -71,6 +71,7 @@ public sealed interface ConsensusClaim extends Claim {
      *
      * @param epoch of the node's role
      * @param old whether it committed only entries of earlier epochs
+     * @param members by the last change of members in its log; empty without one
      */
     record Committed(
             long atNanos,
@@ -79,8 +80,18 @@ public sealed interface ConsensusClaim extends Claim {
             long epoch,
             boolean old,
             List<NodeId> holders,
-            int nodes)
+            int nodes,
+            List<NodeId> members)
             implements ConsensusClaim, Decision {
+        public int holdingMembers() {
+            return (int) holders.stream().filter(members::contains).count();
+        }
+
+        /** A minority of all nodes may be a majority of the members. */
+        public boolean byTooFew() {
+            return members.isEmpty() ? byMinority() : 2 * holdingMembers() <= members.size();
+        }
+
         public boolean byMinority() {
             return 2 * holders.size() <= nodes;
         }

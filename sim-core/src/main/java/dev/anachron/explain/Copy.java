@@ -101,7 +101,7 @@ public sealed interface Copy extends Claim {
     record Stamped(long atNanos, Stamp stamp) implements OfVersions {}
 
     /**
-     * A change lost against one whose number was not smaller.
+     * A change ranked below one whose number was not smaller. The two need not have met yet.
      *
      * @param nodes those that held the winner and not the loser; empty if this is not known
      */

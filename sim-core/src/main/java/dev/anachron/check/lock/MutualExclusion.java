@@ -1,5 +1,10 @@
 package dev.anachron.check.lock;
 
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.spi.Request;
+
+import dev.anachron.trace.Trace;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractChecker;
@@ -7,7 +12,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lock.Holds.Hold;
-import dev.anachron.history.History;
+
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Invoked;
@@ -68,7 +73,7 @@ public final class MutualExclusion extends AbstractChecker {
             }
         }
         if (!late.isEmpty()) {
-            return invalid(late, run.history());
+            return invalid(late, run);
         }
         if (holds.isEmpty() || !wanted) {
             return Verdict.untested(NOTHING);
@@ -93,13 +98,13 @@ public final class MutualExclusion extends AbstractChecker {
                 List.of(Evidence.of(held.given()), Evidence.of(noted)));
     }
 
-    private static Verdict invalid(List<Late> late, History history) {
+    private static Verdict invalid(List<Late> late, Dossier run) {
         Late first = late.get(0);
         Command.Write write = FencedWrites.command(first.taken());
         Noted ended = first.own().ended();
         String end = ended == null
                 ? ""
-                : howItEnded(first.own()) + SimTime.moment(ended.atNanos()) + " and ";
+                : howItEnded(first.own(), ended, run.trace()) + SimTime.moment(ended.atNanos()) + " and ";
         String more = late.size() == 1 ? "" : " (and " + (late.size() - 1) + " more)";
         List<Evidence> evidence = new ArrayList<>();
         evidence.add(Evidence.of(first.own().given()));
@@ -107,7 +112,7 @@ public final class MutualExclusion extends AbstractChecker {
             evidence.add(Evidence.of(ended));
         }
         evidence.add(Evidence.of(first.successor().given()));
-        evidence.add(FencedWrites.evidence(first.taken(), history));
+        evidence.add(FencedWrites.evidence(first.taken(), run.history()));
         return Verdict.invalid(
                 first.own().client() + " still wrote " + write.key() + "="
                         + write.value().text()
@@ -119,10 +124,23 @@ public final class MutualExclusion extends AbstractChecker {
                 evidence);
     }
 
-    private static String howItEnded(Hold hold) {
+    private static String howItEnded(Hold hold, Noted ended, Trace trace) {
         if (hold.endedBy(Fact.Lease.Change.SESSION_ENDED)) {
             return "its session had ended at ";
         }
-        return hold.expired() ? "its lease had ended at " : "it had given the lock back at ";
+        if (hold.expired()) {
+            return "its lease had ended at ";
+        }
+        // A service notes a release as that of the holder, whichever client asked for it.
+        return trace.of(Delivered.class)
+                .takeWhile(input -> input.atNanos() <= ended.atNanos())
+                .filter(input -> input.number() == ended.cause())
+                .findFirst()
+                .map(input -> input.message() instanceof Request request
+                                && request.command() instanceof Command.Release
+                                && !request.client().equals(hold.client())
+                        ? "a release by " + request.client() + " had freed its lock at "
+                        : null)
+                .orElse("it had given the lock back at ");
     }
 }

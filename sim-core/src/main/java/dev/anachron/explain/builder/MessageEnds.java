@@ -1,5 +1,8 @@
 package dev.anachron.explain.builder;
 
+import java.util.Set;
+import java.util.TreeSet;
+
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Tally;
 
@@ -34,6 +37,7 @@ public final class MessageEnds {
     private final long untilNanos;
     private final long lateNanos;
     private final Map<Long, Sent> underWay = new LinkedHashMap<>();
+    private final Set<Long> notAwaited = new TreeSet<>();
     private final Map<List<Object>, Path.Messages> byLink = new LinkedHashMap<>();
 
     /** For messages that were needed by this moment. */
@@ -52,6 +56,12 @@ public final class MessageEnds {
         underWay.put(sent.id(), sent);
     }
 
+    /** Follows a message whose usual time on its way explains nothing. */
+    public void followIfDisturbed(Sent sent) {
+        follow(sent);
+        notAwaited.add(sent.id());
+    }
+
     /** Whether later events can add nothing. */
     public boolean isOver(TraceEvent next) {
         return next.atNanos() > untilNanos && underWay.isEmpty();
@@ -61,6 +71,7 @@ public final class MessageEnds {
     public @Nullable Sent take(TraceEvent event) {
         if (event instanceof Dropped dropped && underWay.containsKey(dropped.id())) {
             count(underWay.remove(dropped.id()), dropped.disturbance(), SimTime.NEVER);
+            notAwaited.remove(dropped.id());
         } else if (event instanceof Delivered delivered && underWay.containsKey(delivered.id())) {
             Sent sent = underWay.remove(delivered.id());
             classify(sent, delivered.disturbance(), delivered.arrivedNanos(), delivered.atNanos());
@@ -73,6 +84,7 @@ public final class MessageEnds {
             Sent sent, @Nullable Disturbance disturbance, long arrivedNanos, long handledNanos) {
         Span<ProcessChanged> stop = story.timeline()
                 .stop(sent.to(), arrivedNanos == SimTime.NEVER ? sent.atNanos() : arrivedNanos);
+        boolean awaited = !notAwaited.remove(sent.id());
         Effect effect = disturbance == null ? null : disturbance.effect();
         if (disturbance != null && (effect == Effect.HELD || effect == Effect.DELAYED)) {
             count(sent, disturbance, arrivedNanos);
@@ -80,7 +92,7 @@ public final class MessageEnds {
             count(sent, End.RECEIVER_PAUSED, stop.began().fault(), SimTime.NEVER);
         } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= lateNanos) {
             count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
-        } else if (handledNanos > untilNanos) {
+        } else if (awaited && handledNanos > untilNanos) {
             count(sent, End.UNDER_WAY, TraceEvent.NO_FAULT, handledNanos);
         }
     }

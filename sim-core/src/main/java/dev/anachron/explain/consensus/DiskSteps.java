@@ -28,10 +28,10 @@ import java.util.Optional;
 
 /** Finds out whether a node had saved what it acknowledged and then lost in a crash. */
 public record DiskSteps(NodeFacts facts) {
-    /** Empty if the node had not acknowledged it, or if its records do not show what they contain. */
+    /** Empty if the node had not acknowledged it, if the trace records no saves, or if its records do not show what they contain. */
     Optional<Forgot> forgot(Noted stored, long crashNanos) {
         Trace trace = facts.part().trace();
-        if (!isAcknowledged(stored, crashNanos)) {
+        if (!isAcknowledged(stored, crashNanos) || trace.of(Saved.class).findFirst().isEmpty()) {
             return Optional.empty();
         }
         long sinceNanos = facts.trigger(stored).map(Delivered::atNanos).orElse(stored.atNanos());

@@ -1,5 +1,7 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.explain.ConsensusClaim;
+
 import dev.anachron.explain.evidence.EntryPresence;
 import dev.anachron.explain.evidence.NodeFacts;
 
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryHistory implements ClusterTimeline.Observer {
     private final Fact.Append entry;
     private final EntryPresence presence;
-    private final int nodes;
+    private final NodeFacts facts;
 
     /** By node that has the entry, the fact with which it got it. */
     private final SortedMap<NodeId, Noted> holders = new TreeMap<>();
@@ -57,7 +59,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
     EntryHistory(Fact.Append entry, Dossier part, long untilNanos) {
         this.entry = entry;
         this.presence = new EntryPresence(entry);
-        this.nodes = part.shard().nodes().size();
+        this.facts = new NodeFacts(part);
         part.timeline().replay(untilNanos, this);
     }
 
@@ -103,7 +105,8 @@ final class EntryHistory implements ClusterTimeline.Observer {
                 && state.leads()
                 && top != null
                 && top.entry().epoch() < state.term();
-        return new Committed(noted.atNanos(), noted, entry, state.term(), old, holders(), nodes);
+        return new Committed(noted.atNanos(), noted, entry, state.term(), old, holders(), facts.nodes(),
+ facts.members(noted).map(ConsensusClaim.Members::members).orElse(List.of()));
     }
 
     @Override

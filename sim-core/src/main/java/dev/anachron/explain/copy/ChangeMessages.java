@@ -1,5 +1,7 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.Command;
+
 import java.util.LinkedHashSet;
 
 import dev.anachron.explain.Change;
@@ -48,6 +50,7 @@ record ChangeMessages(
         MessageEnds carriers = new MessageEnds(story, neededNanos);
         MessageEnds others = new MessageEnds(story, neededNanos);
         Reasons refusals = new Reasons();
+        Set<NodeId> addressed = new TreeSet<>();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
         // Where a sender names an entry again, each later message could have made up for its loss.
         Set<List<Object>> sendingLog = new LinkedHashSet<>();
@@ -69,7 +72,7 @@ record ChangeMessages(
             Sent handled = carriers.take(event);
             if (handled != null && lacking.contains(handled.to())) {
                 Reason reason = reasons.get(((Delivered) event).number());
-                if (reason != null) {
+                if (reason != null && reason.party().equals(handled.from())) {
                     refusals.add(reason, handled.message().type());
                 } else if (!hasLog && ignoredToo
                         && !copies.gains.containsKey(handled.to())
@@ -85,7 +88,7 @@ record ChangeMessages(
                 List<Object> link = List.of(sent.from(), sent.to(), sent.message().type());
                 boolean carries = gaining.contains(sent.cause()) || names(sent) || sendingLog.contains(link);
                 if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
-                    carriers.follow(sent);
+                    follow(sent, addressed, carriers);
                 }
                 if (!carries || !wanted) {
                     others.follow(sent);
@@ -110,6 +113,18 @@ record ChangeMessages(
                     .min(Comparator.comparing((Path.Messages some) ->
                             Collections.disjoint(Tally.union(some.by(), some.to()), lacking)))
                     .ifPresent(story::add);
+        }
+    }
+
+    /** Heartbeats and digests name a version, too, so a node awaits only the first message that also names the object. */
+    private void follow(Sent sent, Set<NodeId> addressed, MessageEnds carriers) {
+        Noted made = copies.presence().made();
+        Command command = change.command();
+        boolean brings = (names(sent) && (command == null || DescriptionSearch.saysKey(sent.message(), command.key()))) || (made != null && made.cause() == sent.cause());
+        if (brings && addressed.add(sent.to())) {
+            carriers.follow(sent);
+        } else {
+            carriers.followIfDisturbed(sent);
         }
     }
 

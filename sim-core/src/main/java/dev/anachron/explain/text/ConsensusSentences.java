@@ -106,7 +106,7 @@ record ConsensusSentences(Notation say) {
         } else if (claim instanceof Miscounted wrong) {
             words = miscounted(wrong)
                     + (wrong.flaw() == Miscounted.Flaw.OLD
-                            ? ", sent at " + SimTime.moment(wrong.askedNanos())
+                            ? " (" + say.name(noted.node()) + " had asked at " + SimTime.moment(wrong.askedNanos()) + ")"
                             : "");
         } else if (claim instanceof Members members) {
             words = members(members) + ", by the last change of members in its log";
@@ -146,8 +146,8 @@ record ConsensusSentences(Notation say) {
     private String ofLog(ConsensusClaim claim, Noted noted) {
         if (claim instanceof Committed commit) {
             return " committed " + entry(commit.entry()) + " when "
-                    + (commit.byMinority() ? "only " : "") + say.names(commit.holders())
-                    + " had it" + share("", commit.holders().size(), commit.nodes())
+                    + (commit.byTooFew() ? "only " : "") + say.names(commit.holders())
+                    + " had it" + (commit.nodes() < 2 ? "" : " (" + share(commit) + ")")
                     + (commit.old()
                             ? ", without committing an entry of its own " + era(commit.epoch())
                             : "");
@@ -264,6 +264,12 @@ record ConsensusSentences(Notation say) {
         return nodes < 2 ? "" : " (" + how + share(count, nodes) + ")";
     }
 
+    static String share(Committed commit) {
+        return commit.members().isEmpty()
+                ? share(commit.holders().size(), commit.nodes())
+                : commit.holdingMembers() + " of " + Counts.of(commit.members().size(), "member");
+    }
+
     static String share(int count, int nodes) {
         return count + " of " + Counts.of(nodes, "node");
     }
@@ -287,8 +293,7 @@ record ConsensusSentences(Notation say) {
         Contents parts = new Contents(content);
         return parts.command()
                 .map(command ->
-                        parts.client().map(client -> say.name(client) + "'s ").orElse("")
-                                + command.text())
+                        parts.client().map(client -> say.request(client, command)).orElse(command.text()))
                 .orElseGet(() -> "\"" + content.text() + "\"");
     }
 }

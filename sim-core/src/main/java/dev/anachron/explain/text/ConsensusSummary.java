@@ -250,9 +250,9 @@ record ConsensusSummary(Notation say) implements Summary {
                 .map(one -> ", and " + node(one) + " took over without it")
                 .orElse("");
         return members(story)
-                .or(() -> commit.filter(Committed::byMinority)
+                .or(() -> commit.filter(Committed::byTooFew)
                         .map(few -> node(few) + " committed an entry that only "
-                                + ConsensusSentences.share(few.holders().size(), few.nodes())
+                                + ConsensusSentences.share(few)
                                 + " had" + then))
                 .or(() -> story.all(Elected.class)
                         .filter(one -> one.byMinority() && !one.voters().isEmpty())

@@ -50,8 +50,12 @@ record FactSentences(Notation say) {
         } else if (fact instanceof Fact.Snapshot snapshot) {
             return node + " took over the snapshot of " + snapshot.last();
         } else if (fact instanceof Fact.Ring ring) {
-            return "By its own clock, " + node + " took a step in the change of the ring: it "
-                    + ring.step().words();
+            return "The ring was changing, which gives keys other replicas. By its own clock, " + node + " now "
+                    + switch (ring.step()) {
+                        case WRITES_TO_BOTH -> "wrote to the old and the new ones";
+                        case READS_FROM_NEW -> "read from the new ones";
+                        case WRITES_TO_NEW -> "used only the new ones, for reads and writes";
+                    };
         } else if (fact instanceof Fact.Event event) {
             return node
                     + switch (event.kind()) {

@@ -1,5 +1,10 @@
 package dev.anachron.explain.text;
 
+
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.base.Described;
+import dev.anachron.trace.TraceEvent.Sent;
+
 import dev.anachron.explain.Change;
 
 import dev.anachron.base.Command;
@@ -24,11 +29,13 @@ final class Notation {
     /** Longer lists of parties are told by their ends. */
     private static final int NAMES_AT_MOST = 8;
 
+    private final Dossier run;
     private final String era;
     private final Set<NodeId> named = new LinkedHashSet<>();
     private boolean entryExplained;
 
     Notation(Dossier run) {
+        this.run = run;
         Events events = run.trace().events();
         this.era = !events.hasNoted(Fact.Role.class) && events.hasNoted(Fact.Accepted.class)
                 ? "ballot"
@@ -55,6 +62,16 @@ final class Notation {
         return parties.size() <= NAMES_AT_MOST
                 ? NodeId.list(parties)
                 : parties.get(0) + " and " + (parties.size() - 1) + " others";
+    }
+
+    /** {@code c1's write x=1}. An entry that was altered still names its client, but is not that client's command. */
+    String request(NodeId client, Described command) {
+        boolean forged = run.timeline().faults().stream().anyMatch(fault -> fault.began().description().lies())
+                && run.trace().of(Sent.class).noneMatch(sent -> sent.from().equals(client) && new Contents(sent.message()).version(command).isPresent())
+                && run.history().operations().stream().noneMatch(one -> one.client().equals(client) && one.command().equals(command));
+        return forged
+                ? "the command " + command.text() + " (not what " + name(client) + " had asked for)"
+                : name(client) + "'s " + command.text();
     }
 
     /** The protocol's word for an epoch. */

@@ -142,7 +142,7 @@ record PathSentences(Notation say) {
                                 + (one ? "it was" : "they were") + " needed"
                                 + (some.tookNanos() == 0 ? "" : ", and took " + took);
                     case GIVEN_UP -> to + " came when the client had given up";
-                    case IGNORED -> to + " told of it, but it was not stored";
+                    case IGNORED -> to + " named the new version, but did not make the receiver store it";
                 };
     }
 

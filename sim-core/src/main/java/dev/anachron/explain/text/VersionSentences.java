@@ -56,7 +56,7 @@ record VersionSentences(Notation say) {
 
     private String outnumbered(Copy.Outnumbered lost, Stamp winner, Stamp loser) {
         return (lost.nodes().isEmpty()
-                        ? write(winner) + " won over "
+                        ? write(winner) + " ranked above "
                         : say.names(lost.nodes()) + " kept " + write(winner) + ", not ")
                 + write(loser)
                 + (winner.version().position() == loser.version().position()

@@ -89,6 +89,8 @@ final class PaxosNode implements Node {
             proposer.policy().onPromised(out);
         } else if (prepare.ballot() < acceptor.promised()) {
             out.refuses(from, OUTBID);
+        } else {
+            out.refuses(from, to -> to.word("it had already promised this ballot"));
         }
     }
 
