@@ -84,7 +84,8 @@ final class Auditor {
         } else if (claim instanceof OutageClaim one) {
             return new OutageAuditor(this).isTrue(one);
         } else if (claim instanceof Path path) {
-            return new PathAuditor(trace).isTrue(path);
+            return new PathAuditor(trace).isTrue(path)
+ && (!(path instanceof Path.Waited waited) || waited.spells().stream().allMatch(spell -> new WaitAuditor(trace).lasted(spell, waited)));
         }
         return new ConclusionAuditor(this).isTrue((Conclusion) claim);
     }

@@ -34,6 +34,8 @@ record OutageAuditor(Auditor auditor) {
             return gotNoAnswer(outage);
         } else if (claim instanceof OutageClaim.Stretch stretch) {
             return stretch.nanos() > 0
+                    && new WaitAuditor(auditor.trace).fill(stretch)
+                    && (!stretch.open() || auditor.run.history().operations().stream().anyMatch(one -> !one.ok() && one.returnedNanos() == stretch.untilNanos()))
                     && stretch.claims()
                             .allMatch(one -> auditor.isTrue(one) && belongs(one, stretch));
         } else if (claim instanceof OutageClaim.Mute mute) {
@@ -95,10 +97,7 @@ record OutageAuditor(Auditor auditor) {
                         || (own.contains(slow)
                                 && slow.invokedNanos() == outage.fromNanos()
                                 && slow.returnedNanos() == outage.atNanos()))
-                && outage.lasted()
-                        == own.stream()
-                                .noneMatch(
-                                        one -> one.ok() && one.returnedNanos() >= outage.atNanos())
+                && outage.answeredNanos() == own.stream().filter(Operation::ok).mapToLong(Operation::returnedNanos).filter(nanos -> nanos >= outage.atNanos()).min().orElse(SimTime.NEVER)
                 && (outage.healedNanos() == SimTime.NEVER
                         || auditor.trace
                                 .of(FaultChanged.class)
@@ -109,12 +108,11 @@ record OutageAuditor(Auditor auditor) {
                                 && isTrue(one));
     }
 
-    /** A node that waits must run, and must not have begun to wait only at the end. */
+    /** A node that waits must run. */
     private boolean belongs(Claim claim, OutageClaim.Stretch stretch) {
         if (claim instanceof Path.Waited waited) {
             Ledger then = Ledger.after(auditor.trace, stretch.atNanos());
-            return 4 * (stretch.untilNanos() - waited.atNanos()) >= stretch.nanos()
-                    && waited.by().stream().map(then::of).allMatch(node -> node.up && !node.paused);
+            return  waited.by().stream().map(then::of).allMatch(node -> node.up && !node.paused);
         } else if (claim instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP && some.count() == 1) {
             return false; // A single answer of that kind follows from the wait.
         } else if (claim instanceof Path path && (path instanceof Path.Stopped

@@ -53,7 +53,7 @@ class OutageCasesTest {
             slow-leader          | n1 needed 80 ms for one write | took | majority
             storage-cut-off      | left n1 out of touch with n2 | 19 Register messages | left c1
             full-disk            | c1 had asked only n2, but n2 was down, after the disk fault | n2 crashed. | wait ended
-            late-request         | n3, a traitor | (first at 1.323 s), but n4 was down, and n3 | In the next
+            late-request         | n3, a traitor | from 1.323 s | In the next
             all-accepted-lost    | Accepted messages | a majority of the acceptors | heartbeats
             long-sync-limit      | the time-out of n1 and n2 (2 s) did not run out before | and 2.988 s | round trip
             votes-lost           | VoteReply messages among n1, n2 and n3 | ran out only at | from n1 and n3 to
@@ -64,6 +64,12 @@ class OutageCasesTest {
             even-split           | so no side had 3 of the 5 nodes | n1 was down | given up
             crash-after-slow-start | n1 was down | got no answer for 736 ms | without any fault
             three-sides          | were lost in the partition | only 2 of the 5 nodes | c1, n1
+            lost-timestamps      | GetTime messages from n2 to n1 were lost | next success came at 3.159 s | n3 waited
+            late-wait            | n1, n2 and n4 were paused | n3 waited, from 0.983 s on, for the primary | first at
+            paused-choice        | n1 was paused | repeatedly, from 0.278 s on | each waited for
+            long-lease           | whose lease had not run out | next success came at 2.654 s | and 2.400 s
+            long-commit-wait     | commit wait | came when the client had given up | No answer came later
+            rotten-disks         | after the disk fault | 'crashed.\nn1 and n2 could not start' | first at
             """)
     void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid)
             throws Exception {

@@ -47,8 +47,9 @@ class StoryCasesTest {
         long-after-a-failover   |   | The causes are the disk fault at 1.000 s and the power cut at 1.200 s      | not known
         short-outage            |   | So c2 got no answer for 253 ms & no node led                                | not known
         late-writer             |   | So c1 wrote while c2 held the lock.                                        | both wrote
+            patient-deadlock        |   | So there was a deadlock & before a client gave up | n1 waited
         acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
-        paxos-without-leader    |   | each waited for a majority of the acceptors to choose the command          | no node led
+        paxos-without-leader    |   | each waited & for a majority of the acceptors to choose the command          | no node led
         impatient-client        |   | a round trip of 40 ms was longer than the time-out of c1                    | did not answer
             altered-answer          |   | by an altered message & The cause is the corruption                        | n1 answered
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -239,8 +239,8 @@ final class TransactionAuditor {
                 && (end.step() instanceof Victim victim
                         ? victim.cycle().equals(cycle)
                         : end.step() instanceof Aborted abort
-                                && abort.ground() == Ground.TIME_OUT
-                                && IntStream.range(0, waits.size())
+                                && (abort.ground() == Ground.TIME_OUT || abort.ground() == Ground.GIVEN_UP)
+ && IntStream.range(0, waits.size())
                                         .allMatch(i -> ((Waited) waits.get(i).step())
                                                 .blockers()
                                                 .contains(cycle.get((i + 1) % cycle.size()))));

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.SimTime;
+
 import java.util.Optional;
 
 import dev.anachron.base.NodeId;
@@ -18,7 +20,7 @@ public sealed interface OutageClaim extends Claim {
      * @param slow the operation that took all this time, if it succeeded
      * @param stretches in the order of time; short ones are left out
      * @param healedNanos the end of the last fault, if it ended in that time; otherwise {@code SimTime.NEVER}
-     * @param lasted whether the client got no answer later, either
+     * @param answeredNanos the client's next success; {@code SimTime.NEVER} for none
      */
     record Outage(
             long atNanos,
@@ -28,7 +30,7 @@ public sealed interface OutageClaim extends Claim {
             @Nullable Operation slow,
             List<Stretch> stretches,
             long healedNanos,
-            boolean lasted)
+            long answeredNanos)
             implements OutageClaim {
 
         /** The outage that sums a story up: the first, unless it needed no fault and the one after a fault is comparable. */
@@ -45,6 +47,11 @@ public sealed interface OutageClaim extends Claim {
             return atNanos - fromNanos;
         }
 
+        /** Whether the client got no answer later, either. */
+        public boolean lasted() {
+            return answeredNanos == SimTime.NEVER;
+        }
+
         /** The stretches, the longest first. */
         public List<Stretch> byLength() {
             return stretches.stream()
@@ -58,8 +65,9 @@ public sealed interface OutageClaim extends Claim {
      *
      * @param waits where its requests were stuck
      * @param obstacles what kept them there, the most important first
+     * @param open whether it ends only because an operation ended without success, so that the trouble may have gone on
      */
-    record Stretch(long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles)
+    record Stretch(long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles, boolean open)
             implements OutageClaim {
 
         public long nanos() {

@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Interval;
+import java.util.stream.Stream;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -117,11 +120,21 @@ public sealed interface Path extends Claim {
     /** Nodes took up requests of a client, and kept them waiting without giving a reason. */
     record Unanswered(Tally tally) implements Repeated {}
 
-    /** Nodes or clients waited for something, on their own account or for another party. */
-    record Waited(Tally tally, String what) implements Repeated {
+    /** A time in which a node waited without a break. It may have gone on when its client had given up. */
+    record Spell(NodeId node, Interval time) {}
 
+    /**
+     * Nodes or clients waited for something, on their own account or for another party.
+     *
+     * @param spells within a stretch of an outage, those of each node in order; otherwise empty
+     */
+    record Waited(Tally tally, String what, List<Spell> spells) implements Repeated {
         public Waited plus(Waited other) {
-            return new Waited(tally.plus(other.tally), what);
+            return new Waited(tally.plus(other.tally), what, Stream.concat(spells.stream(), other.spells.stream()).toList());
+        }
+
+        public List<Interval> times(NodeId node) {
+            return spells.stream().filter(one -> one.node().equals(node)).map(Spell::time).toList();
         }
     }
 

@@ -82,8 +82,8 @@ final class StepOrder {
     private static int rank(Claim claim) {
         if (claim instanceof Step.Fault || claim instanceof Step.Clock) {
             return 0;
-        } else if (claim instanceof Step.Processes) {
-            return 1;
+        } else if (claim instanceof Step.Processes some) {
+            return some.change() == ProcessChanged.Change.REFUSED ? 2 : 1;
         } else if (claim instanceof Step.Disturbed || claim instanceof Step.Outdated) {
             return 2;
         }

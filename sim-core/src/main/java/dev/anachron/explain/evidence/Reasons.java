@@ -28,7 +28,7 @@ public final class Reasons {
         Tally once = Tally.once(reason.atNanos(), reason.node(), reason.party());
         return reason.kind() == Reason.Kind.REFUSES
                 ? new Path.Refused(once, type, reason.why(), true)
-                : new Path.Waited(once, reason.why());
+                : new Path.Waited(once, reason.why(), List.of());
     }
 
     public void add(Reason reason, String type) {

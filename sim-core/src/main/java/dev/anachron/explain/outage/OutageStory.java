@@ -131,7 +131,7 @@ public final class OutageStory {
                 healedNanos >= time.fromNanos() && healedNanos <= time.toNanos()
                         ? healedNanos
                         : SimTime.NEVER,
-                answered.isEmpty());
+                answered.stream().mapToLong(Operation::returnedNanos).min().orElse(SimTime.NEVER));
     }
 
     private List<Stretch> stretches(List<Interval> parts, boolean first) {

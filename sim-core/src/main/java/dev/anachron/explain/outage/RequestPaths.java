@@ -45,7 +45,7 @@ final class RequestPaths {
     private final NodeId client;
     final Interval outage;
 
-    final WaitTimes waits = new WaitTimes();
+    final WaitTimes waits;
 
     private final Deque<Reason> given;
 
@@ -72,6 +72,7 @@ final class RequestPaths {
     RequestPaths(Trace trace, NodeId client, Interval outage) {
         this.client = client;
         this.outage = outage;
+        this.waits = new WaitTimes(trace.journal(), client);
         this.given = new ArrayDeque<>(Reasons.between(trace, outage.fromNanos(), outage.toNanos()));
     }
 

@@ -83,7 +83,8 @@ final class StretchStory {
             finder.silence().ifPresent(waits::add);
         }
         return new OutageClaim.Stretch(
-                time.fromNanos(), time.toNanos(), List.copyOf(waits), List.copyOf(obstacles));
+                time.fromNanos(), time.toNanos(), List.copyOf(waits), List.copyOf(obstacles),
+                time.toNanos() == finder.paths().outage.toNanos() && finder.paths().gaveUpAt(time.toNanos()));
     }
 
     private void addNodes() {
@@ -141,7 +142,8 @@ final class StretchStory {
     }
 
     private void addMessages() {
-        Optional<OutageClaim.Sides> sides = new PartitionSides(story, found.traffic(), client).find(waiting);
+        PartitionSides partition = new PartitionSides(story, found.traffic(), client);
+        Optional<OutageClaim.Sides> sides = partition.find(waiting).or(() -> Optional.of(finder.waitingLeaders()).filter(some -> !some.isEmpty()).flatMap(partition::find));
         List<NodeId> asked = finder.paths().asked(time);
         List<Path.Messages> all = found.messages(some -> rank(some, asked));
         boolean explained =

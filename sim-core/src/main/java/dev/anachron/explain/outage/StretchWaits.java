@@ -1,5 +1,11 @@
 package dev.anachron.explain.outage;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeSet;
+
+import java.util.stream.Stream;
+
 import dev.anachron.trace.TraceEvent.Delivered;
 
 import dev.anachron.base.BinarySearch;
@@ -78,8 +84,23 @@ record StretchWaits(
                         .anyMatch(node -> leads(node)
                                 && !story.trace().aftermath().liars().contains(node)))
                 .toList();
-        return (ofLeaders.isEmpty() ? all : ofLeaders)
-                .stream().limit(WAITS_AT_MOST).toList();
+        return Stream.of(ofLeaders, all)
+                .map(some -> some.stream().limit(WAITS_AT_MOST).toList())
+                .filter(some -> !some.isEmpty() && standForStretch(some))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** Waits must cover most of the stretch, unless the lack of a leader does. */
+    private boolean standForStretch(List<Path.Waited> waits) {
+        return 2 * WaitTimes.coveredNanos(waits) > time.nanos() || leaderless().isPresent();
+    }
+
+    /** The leaders that kept the client waiting, even if too briefly to stand for the stretch. */
+    Set<NodeId> waitingLeaders() {
+        return paths.waits.lasting(time, one -> one.party().equals(client) && leads(one.node())).stream()
+                .flatMap(one -> one.by().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** A node that has stopped or changed its role may have dropped the request. */

@@ -22,7 +22,7 @@ record ObstacleSentences(Notation say) {
     /** Without those that repeat another one. */
     static List<Claim> distinct(List<Claim> obstacles) {
         Optional<OutageClaim.Sides> split = new Claims(obstacles).first(OutageClaim.Sides.class);
-        boolean impatient = obstacles.stream().anyMatch(OutageClaim.TimedOut.class::isInstance);
+        boolean impatient = obstacles.stream().anyMatch(one -> one instanceof OutageClaim.TimedOut late && late.answerNanos() > 0);
         List<Path.SlowWork> slow = slowWork(obstacles);
         return obstacles.stream()
                 .filter(one -> !(one instanceof Path.Messages some

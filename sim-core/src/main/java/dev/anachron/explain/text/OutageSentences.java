@@ -1,5 +1,8 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Enumerations;
+import dev.anachron.base.Interval;
+
 import java.util.Comparator;
 
 import dev.anachron.explain.OutageClaim;
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 record OutageSentences(Notation say) {
 
     private static final int ALL = Integer.MAX_VALUE;
+
+    /** The way of a request to its node is not worth a second date. */
+    private static final long SLACK_NANOS = 10 * SimTime.MILLI;
 
     String of(OutageClaim claim) {
         if (claim instanceof OutageClaim.Outage outage) {
@@ -97,21 +103,29 @@ record OutageSentences(Notation say) {
 
     /** A silence has its own times, and may have begun before its stretch. */
     private static String when(Stretch stretch) {
-        return stretch.claims().allMatch(Path.Silent.class::isInstance) ? "" : "Between " + SimTime.moment(stretch.atNanos()) + " and " + SimTime.moment(stretch.untilNanos()) + ", ";
+        if (stretch.claims().allMatch(Path.Silent.class::isInstance)) {
+            return "";
+        }
+        return (stretch.open() ? "From " : "Between ") + SimTime.moment(stretch.atNanos())
+                + (stretch.open() ? " until at least " : " and ") + SimTime.moment(stretch.untilNanos()) + ", ";
     }
 
     private static String end(OutageClaim.Outage outage) {
         boolean healed = outage.healedNanos() != SimTime.NEVER;
         long afterNanos = outage.atNanos() - outage.healedNanos();
         if (outage.lasted()) {
-            return " No answer came later, either"
+            boolean late = outage.stretches().stream().flatMap(Stretch::claims).anyMatch(one -> one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP);
+            return (late ? " No later answer came in time, either" : " No answer came later, either")
                     + (healed && afterNanos > 0
                             ? ", although the fault had ended at "
                                     + SimTime.moment(outage.healedNanos())
                             : "")
                     + ".";
         }
-        return healed && 10 * afterNanos > outage.nanos() ? " The outage outlasted the fault by " + SimTime.length(afterNanos) + "." : "";
+        return (healed && 10 * afterNanos > outage.nanos() ? " The outage outlasted the fault by " + SimTime.length(afterNanos) + "." : "")
+                + (outage.stretches().stream().anyMatch(Stretch::open)
+                        ? " The outage is counted to the end of an unsuccessful request; the client's next success came at " + SimTime.moment(outage.answeredNanos()) + "."
+                        : "");
     }
 
     /** {@code n1 waited for a majority, but n2 and n3 were down}, with at most this many waits and obstacles. */
@@ -156,8 +170,31 @@ record OutageSentences(Notation say) {
         if (wait instanceof Path.Leaderless && wait.untilNanos() - wait.atNanos() == stretch.nanos()) {
             return "no node led";
         }
-        boolean late = wait instanceof Path.Waited && 10 * (wait.atNanos() - stretch.atNanos()) > stretch.nanos();
-        return new PathSentences(say).clause(wait) + (dated && late ? " (first at " + SimTime.moment(wait.atNanos()) + ")" : "");
+        return dated && wait instanceof Path.Waited waited
+                ? say.names(waited.by()) + (waited.by().size() > 1 ? " each waited" : " waited") + ownTimes(waited, stretch) + " for " + waited.what()
+                : new PathSentences(say).clause(wait);
+    }
+
+    /** Empty only if each node waited throughout the stretch. */
+    private static String ownTimes(Path.Waited waited, Stretch stretch) {
+        List<Interval> firsts = waited.by().stream().map(node -> waited.times(node).get(0)).toList();
+        long slackNanos = Math.min(SLACK_NANOS, stretch.nanos() / 10);
+        if (waited.spells().size() > firsts.size()) {
+            long firstNanos = firsts.stream().mapToLong(Interval::fromNanos).min().orElseThrow();
+            return (waited.by().stream().allMatch(node -> waited.times(node).size() > 1) ? " repeatedly" : " at times")
+                    + (firstNanos - stretch.atNanos() > slackNanos ? ", from " + SimTime.moment(firstNanos) + " on," : "");
+        }
+        String from = ", from " + moments(firsts.stream().map(Interval::fromNanos));
+        if (firsts.stream().anyMatch(one -> stretch.untilNanos() - one.toNanos() > slackNanos)) {
+            return from + " until at least " + moments(firsts.stream().map(Interval::toNanos)) + ",";
+        }
+        return firsts.stream().anyMatch(one -> one.fromNanos() - stretch.atNanos() > slackNanos) ? from + " on," : "";
+    }
+
+    /** One for each node, or one for all. */
+    private static String moments(Stream<Long> nanos) {
+        List<String> all = nanos.map(SimTime::moment).toList();
+        return all.stream().allMatch(all.get(0)::equals) ? all.get(0) : Enumerations.all(all);
     }
 
     String clause(OutageClaim.LeaderLost lost) {

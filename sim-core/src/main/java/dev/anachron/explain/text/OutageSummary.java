@@ -60,6 +60,7 @@ record OutageSummary(Notation say) implements Summary {
                 longest.waits().stream().filter(Path.Waited.class::isInstance).count();
         String second = obstacles.size() > 1 ? "" : second(longest, story);
         boolean timed = obstacles.size() > 1
+ && !(obstacles.get(0) instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP)
                 && obstacles.stream()
                         .anyMatch(one -> (one instanceof OutageClaim.HeartbeatsWentOn && waits == 0)
                                 || (one instanceof OutageClaim.TimedOut late && late.count() > 1));

@@ -103,7 +103,7 @@ final class TransactionSentences {
             return "So there was a deadlock: " + waits(deadlock)
                     + (isDistributed(deadlock)
                             ? ". No node saw the whole cycle, so only a time-out ended it"
-                            : "");
+ : isGivenUp(deadlock) ? ". No node broke it before a client gave up" : "");
         } else if (claim instanceof Blocked blocked) {
             return "So " + blocked(blocked) + ": " + obstacle(blocked);
         } else if (claim instanceof OwnWait own) {
@@ -286,6 +286,10 @@ final class TransactionSentences {
                             + step.target();
                 })
                 .toList());
+    }
+
+    static boolean isGivenUp(Deadlock deadlock) {
+        return deadlock.end().step() instanceof Aborted abort && abort.ground() == TransactionStep.Ground.GIVEN_UP;
     }
 
     static boolean isDistributed(Deadlock deadlock) {

@@ -90,7 +90,7 @@ final class TransactionSummary implements Summary {
                         .map(deadlock -> TransactionSentences.waits(deadlock)
                                 + (TransactionSentences.isDistributed(deadlock)
                                         ? ", on different nodes"
-                                        : "")))
+ : TransactionSentences.isGivenUp(deadlock) ? ", until a client gave up" : "")))
                 .or(() -> last(story, Blocked.class).map(blocked -> obstacle(blocked, story)))
                 .or(() -> last(story, OwnWait.class).map(TransactionSentences::sleep))
                 .or(() -> last(story, Unvoted.class).map(any -> TransactionSentences.EVERY_VOTE + ", but "

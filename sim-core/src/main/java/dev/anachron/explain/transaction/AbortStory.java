@@ -73,7 +73,7 @@ final class AbortStory {
     }
 
     void tell(TransactionAttempt attempt) {
-        JournalEntry end = attempt.first(Victim.class).or(attempt::abort).orElseThrow();
+        JournalEntry end = attempt.failure().orElseThrow();
         List<JournalEntry> deadlock = locks.deadlock(attempt);
         steps.tell(end);
         steps.tellEnd(attempt.operation);

@@ -64,7 +64,7 @@ record LockWaits(TransactionIndex index, Dossier run) {
 
     /** The waits of the deadlock that ended with this attempt's abort, its own first; empty if there was none. */
     List<JournalEntry> deadlock(TransactionAttempt attempt) {
-        JournalEntry end = attempt.first(Victim.class).or(attempt::abort).orElse(null);
+        JournalEntry end = attempt.failure().orElse(null);
         if (end == null) {
             return List.of();
         } else if (end.step() instanceof Victim victim) {
@@ -76,7 +76,8 @@ record LockWaits(TransactionIndex index, Dossier run) {
                             .stream())
                     .toList();
         }
-        return ((Aborted) end.step()).ground() == Ground.TIME_OUT ? cycle(attempt, end) : List.of();
+        Ground ground = ((Aborted) end.step()).ground();
+        return ground == Ground.TIME_OUT || ground == Ground.GIVEN_UP ? cycle(attempt, end) : List.of();
     }
 
     private List<JournalEntry> cycle(TransactionAttempt start, JournalEntry end) {

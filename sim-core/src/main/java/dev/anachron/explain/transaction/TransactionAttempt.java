@@ -57,6 +57,11 @@ final class TransactionAttempt {
                 .findFirst();
     }
 
+    /** The step that ended it without a commit, even if its client had given up by then. */
+    Optional<JournalEntry> failure() {
+        return first(TransactionStep.Victim.class).or(this::abort).or(() -> first(Aborted.class));
+    }
+
     Stream<JournalEntry> writes() {
         return entries.stream().filter(entry -> entry.write().isPresent());
     }

@@ -116,9 +116,10 @@ final class OutageBars {
     private void addWait(Claim claim, Interval time, NodeId node, String office) {
         long fromNanos = Math.max(time.fromNanos(), claim.atNanos());
         if (claim instanceof Path.Waited waited && waited.by().contains(node)) {
+            List<Interval> own = waited.times(node);
             add(
-                    fromNanos,
-                    time.toNanos(),
+                    own.get(0).fromNanos(),
+                    own.get(own.size() - 1).toNanos(),
                     Role.READ,
                     office + "waits for " + waited.what(),
                     "waits for " + waited.what(),
