@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.trace.FaultType;
+
 
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.base.Described;
@@ -127,7 +129,7 @@ final class Notation {
 
     /** {@code the partition at 2.000 s}. */
     static String faultAt(FaultChanged strike) {
-        return "the " + strike.description().type().noun() + " at "
+        return "the " + strike.description().type().noun() + (strike.description().type() == FaultType.GARBAGE_COLLECTION ? " that was switched on at " : " at ")
                 + SimTime.moment(strike.atNanos());
     }
 
