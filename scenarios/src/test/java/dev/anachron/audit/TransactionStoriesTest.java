@@ -61,7 +61,7 @@ class TransactionStoriesTest {
                 replayed-request         | had not logged its first decision    | committed twice
                 lost-votes               | needs every vote                     | The vote of n2 did not reach n1 & 4 attempts of c1
                 read-beside-write        | did not wait for T1 to commit        | T2 missed T1's write a1=87
-                write-skew               | Snapshot isolation checks only       | T1 missed T2's write bob=0 & T2 missed T1's write alice=0
+                write-skew               | snapshot isolation checks only       | T1 missed T2's write bob=0 & T2 missed T1's write alice=0
                 blocked-coordinator      | the coordinator bern had crashed     | The vote of rome did not reach bern
                 long-fork                | T1 had no common snapshot            | T3 missed T4's write rome-y=1
                 """)

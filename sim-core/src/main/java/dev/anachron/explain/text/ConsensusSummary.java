@@ -88,7 +88,7 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> story.all(Copy.Rule.class)
                         .filter(rule -> rule.reason().party().equals(rule.reason().node()))
                         .findFirst()
-                        .map(rule -> new CopySentences(say).rule(rule) + members(story).map(two -> ". Then " + two).orElse("")))
+                        .map(rule -> new CopySentences(say).rule(rule) + members(story).map(two -> ", and then " + two).orElse("")))
                 .or(() -> ofBallots(story))
                 .or(() -> ofQuorums(story))
                 .or(() -> story.first(RuleBroken.class)

@@ -105,9 +105,9 @@ final class CopyFaultSummary {
         return messages().map(clause -> " (" + clause + ")").orElse("");
     }
 
-    /** The same as a further sentence, without its full stop. */
-    String obstacleSentence() {
-        return messages().map(clause -> ". Meanwhile, " + clause).orElse("");
+    /** The same as a clause with "while". */
+    String obstacleMeanwhile() {
+        return messages().map(clause -> ", while " + clause).orElse("");
     }
 
     /** The rule by which a node served an operation, as a clause. */

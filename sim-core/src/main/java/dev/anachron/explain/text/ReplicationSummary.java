@@ -52,7 +52,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
         return story.first(Step.Answered.class)
                 .filter(unused -> story.has(Copy.Behind.class) || story.has(Copy.Lacked.class))
                 .flatMap(answered -> faults.rule(answered.operation()).or(this::ruleOfWriter))
-                .map(rule -> rule + faults.obstacleSentence());
+                .map(rule -> rule + faults.obstacleMeanwhile());
     }
 
     private Optional<String> ruleOfWriter() {
@@ -134,8 +134,8 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .orElse("");
         return ruleOfWriter()
                 .or(() -> faults.lowering().map(own -> say.names(own.by()) + " answered early: " + own.why()))
-                .map(rule -> rule + ". Then " + say.name(without.node()) + " took over without the write" + reader)
-                .or(() -> acknowledged().map(early -> early + ". Then " + tookOver(without)))
+                .map(rule -> rule + ", and then " + say.name(without.node()) + " took over without the write" + reader)
+                .or(() -> acknowledged().map(early -> early + ", and then " + tookOver(without)))
                 .orElseGet(() -> say.name(without.node())
                         + " took over with a log that lacked the write" + faults.obstacle());
     }

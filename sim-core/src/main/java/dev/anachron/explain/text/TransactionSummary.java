@@ -71,7 +71,7 @@ final class TransactionSummary implements Summary {
                         .map(missed -> TransactionSentences.rule(missed)
                                 + last(story, Unchecked.class)
                                         .map(passed ->
-                                                ". " + Notation.capitalised(TransactionSentences.validation(passed)))
+                                                ", and " + TransactionSentences.validation(passed))
                                         .orElseGet(() -> missed.snapshot() == null
                                                         && missed.read()
                                                                 .entry()

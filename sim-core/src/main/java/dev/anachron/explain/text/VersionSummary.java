@@ -162,7 +162,7 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
         }
         return sets
                 + faults.loweredGuarantee()
-                        .orElseGet(() -> " (R + W ≤ N)" + faults.obstacleSentence());
+                        .orElseGet(() -> " (R + W ≤ N)" + faults.obstacleMeanwhile());
     }
 
     private String partial(Copy.Holders then, Copy.Heard read) {
