@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-import java.util.Locale;
-
 import static dev.anachron.page.SettingPhrases.spaced;
 import static dev.anachron.page.SettingPhrases.time;
 
@@ -24,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -152,8 +151,10 @@ final class ClientPhrases {
 
     private static String step(ScriptStep step) {
         ConsistencyLevel level = step.level();
-        return step.client() + "'s " + (level == null ? step.command().text() : at(step.command().text(), level)) + (step.asks() == null ? "" : " via " + step.asks())
-                + " at " + time(step.atNanos());
+        return step.client() + "'s "
+                + (level == null ? step.command().text() : at(step.command().text(), level))
+                + (step.asks() == null ? "" : " via " + step.asks()) + " at "
+                + time(step.atNanos());
     }
 
     /** {@code strong reads}, but {@code writes at level ALL}, since "all writes" means something else. */

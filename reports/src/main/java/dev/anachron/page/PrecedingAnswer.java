@@ -39,7 +39,6 @@ final class PrecedingAnswer {
                 .orElse(why);
     }
 
-
     private static Step step(Operation operation) {
         String node = operation.servedBy() == null ? "" : " from " + operation.servedBy();
         boolean found = operation.isRead() && !Value.NIL.equals(operation.value());

@@ -192,7 +192,8 @@ public final class RealView {
     /** A line for each expectation of the scenario, with its result on the real servers. */
     public static List<String> expectations(Variant variant) {
         return variant.expectations().stream()
-                .map(one -> "Expected " + one.expectation().written().infinitive() + " – " + result(one) + ".")
+                .map(one -> "Expected " + one.expectation().written().infinitive() + " – "
+                        + result(one) + ".")
                 .toList();
     }
 

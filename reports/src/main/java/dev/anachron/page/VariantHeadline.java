@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-import java.util.regex.Pattern;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
@@ -18,6 +16,7 @@ import dev.anachron.report.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

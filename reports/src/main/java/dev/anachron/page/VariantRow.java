@@ -1,7 +1,6 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Counts;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;

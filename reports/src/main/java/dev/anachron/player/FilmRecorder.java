@@ -1,8 +1,7 @@
 package dev.anachron.player;
 
-import dev.anachron.base.Shards;
-
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
@@ -137,7 +136,11 @@ public final class FilmRecorder {
             Setup.Cluster cluster = judged.variant().setup().cluster();
             Shards.Shard shard = cluster.shards().home(party);
             String region = cluster.regions().of(party);
-            parties.add(new Party(party.name(), client, shard == null ? "" : shard.name(), region == null ? "" : region));
+            parties.add(new Party(
+                    party.name(),
+                    client,
+                    shard == null ? "" : shard.name(),
+                    region == null ? "" : region));
             return parties.size() - 1;
         });
     }

@@ -1,12 +1,10 @@
 package dev.anachron.player;
 
-
-import dev.anachron.spi.Response;
-import dev.anachron.spi.Routed;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.player.Film.Messages;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
@@ -135,7 +133,9 @@ final class MessageRows {
         if (message instanceof Routed routed) {
             return answer(routed.response());
         }
-        return message instanceof Response.Done done ? words.number(done.value().text()) : WordTable.NONE;
+        return message instanceof Response.Done done
+                ? words.number(done.value().text())
+                : WordTable.NONE;
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing contents would take as long as reading them

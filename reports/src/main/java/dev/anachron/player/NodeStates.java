@@ -1,6 +1,5 @@
 package dev.anachron.player;
 
-
 import dev.anachron.spi.NodeState.Meaning;
 
 import java.util.List;
@@ -134,5 +133,6 @@ public record NodeStates(
      * @param setMicros when it was set by the node's monotonic clock, less the row's time; mostly 0
      * @param lengthMicros for how long it was set
      */
-    public record Timeouts(int party, Numbers at, Numbers name, Numbers setMicros, Numbers lengthMicros) {}
+    public record Timeouts(
+            int party, Numbers at, Numbers name, Numbers setMicros, Numbers lengthMicros) {}
 }

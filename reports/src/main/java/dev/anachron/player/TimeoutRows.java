@@ -1,14 +1,14 @@
 package dev.anachron.player;
 
-import java.util.ArrayList;
+import dev.anachron.base.NodeId;
 import dev.anachron.report.DescriptionParts;
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.States;
+
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-
-import dev.anachron.spi.Timer;
-import dev.anachron.trace.States;
 import java.util.function.ToIntFunction;
 
 /** Records the running time-outs of nodes. */
@@ -21,13 +21,19 @@ final class TimeoutRows {
             States states, RecordingWindows shots, WordTable words, ToIntFunction<NodeId> place) {
         Map<NodeId, Track> tracks = new LinkedHashMap<>();
         for (States.Timeout timeout : states.timeouts()) {
-            step(tracks.computeIfAbsent(timeout.node(), unused -> new Track(shots, words, 4)), timeout);
+            step(
+                    tracks.computeIfAbsent(timeout.node(), unused -> new Track(shots, words, 4)),
+                    timeout);
         }
         List<NodeStates.Timeouts> rows = new ArrayList<>();
         tracks.forEach((node, track) -> {
             track.end();
             rows.add(new NodeStates.Timeouts(
-                    place.applyAsInt(node), track.differences(), track.numbers(0), track.numbers(1), track.numbers(2)));
+                    place.applyAsInt(node),
+                    track.differences(),
+                    track.numbers(0),
+                    track.numbers(1),
+                    track.numbers(2)));
         });
         return rows;
     }
@@ -38,7 +44,8 @@ final class TimeoutRows {
             track.nothing(timeout.atNanos());
             return;
         }
-        // The last value is not written; it makes a step of a timer that is set again for the same length.
+        // The last value is not written; it makes a step of a timer that is set again for the same
+        // length.
         track.step(
                 timeout.atNanos(),
                 DescriptionParts.name(timer),

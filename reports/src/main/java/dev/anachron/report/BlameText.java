@@ -1,9 +1,8 @@
 package dev.anachron.report;
 
-import dev.anachron.trace.FaultType;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.report.Blame.Suspect;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -199,7 +198,6 @@ public final class BlameText {
                 blame.suspects().stream().filter(one -> noun(one).equals(noun)).count();
         return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
-
 
     private void say(String text) {
         if (!text.isEmpty()) {

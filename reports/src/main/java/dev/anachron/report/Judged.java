@@ -1,8 +1,7 @@
 package dev.anachron.report;
 
-import dev.anachron.base.SimTime;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Limit;
@@ -189,9 +188,8 @@ public record Judged(
     public List<Finding> unanswered() {
         boolean told = findings.stream().anyMatch(this::explains);
         return limits().stream()
-                .filter(finding ->
-                        isAlwaysTold(finding)
-                                || ((isUnmet(finding) || !(told || isQuick(finding))) && hasStory(finding)))
+                .filter(finding -> isAlwaysTold(finding)
+                        || ((isUnmet(finding) || !(told || isQuick(finding))) && hasStory(finding)))
                 .toList();
     }
 

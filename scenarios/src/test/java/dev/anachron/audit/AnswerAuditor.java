@@ -28,10 +28,13 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
                     && !operation.isRead()
                     && !apart.other().isRead();
         } else if (claim instanceof Conclusion.BothTook both) {
-            return afterIt && operation.command() instanceof Command.Write
-                    && differsFrom(both.look()) && both.look().value().equals(Value.NIL)
+            return afterIt
+                    && operation.command() instanceof Command.Write
+                    && differsFrom(both.look())
+                    && both.look().value().equals(Value.NIL)
                     && both.look().client().equals(operation.client())
-                    && isRival(both.other()) && !both.other().isRead()
+                    && isRival(both.other())
+                    && !both.other().isRead()
                     && !both.other().client().equals(operation.client())
                     && !both.other().precedes(both.look());
         } else if (claim instanceof Conclusion.DoneAgain again) {

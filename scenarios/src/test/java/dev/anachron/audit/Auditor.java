@@ -85,7 +85,10 @@ final class Auditor {
             return new OutageAuditor(this).isTrue(one);
         } else if (claim instanceof Path path) {
             return new PathAuditor(trace).isTrue(path)
- && (!(path instanceof Path.Waited waited) || waited.spells().stream().allMatch(spell -> new WaitAuditor(trace).lasted(spell, waited)));
+                    && (!(path instanceof Path.Waited waited)
+                            || waited.spells().stream()
+                                    .allMatch(
+                                            spell -> new WaitAuditor(trace).lasted(spell, waited)));
         }
         return new ConclusionAuditor(this).isTrue((Conclusion) claim);
     }

@@ -1,7 +1,5 @@
 package dev.anachron.audit;
 
-import dev.anachron.picture.model.Drawing;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Evidence;
@@ -14,6 +12,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
@@ -96,7 +95,9 @@ class ConsensusStoriesTest {
                 .orElseThrow();
         Judged judged = Judgement.within(
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
-        List<Claim> story = judged.claims(judged.limits().stream().filter(one -> one.checker().equals(promise)).findFirst()
+        List<Claim> story = judged.claims(judged.limits().stream()
+                .filter(one -> one.checker().equals(promise))
+                .findFirst()
                 .orElseGet(() -> new Judged.Finding(promise, "", judged.verdict(promise))));
         Narrator narrator = new Narrator(judged.dossier());
 
@@ -106,11 +107,16 @@ class ConsensusStoriesTest {
         assertThat(story)
                 .filteredOn(ConsensusClaim.class::isInstance)
                 .allMatch(new Auditor(judged.dossier())::isTrue);
-        if (story.stream().anyMatch(one -> one instanceof ConsensusClaim.Elected elected ? !elected.voters().isEmpty() : one instanceof ConsensusClaim.Decision)) {
+        if (story.stream()
+                .anyMatch(one -> one instanceof ConsensusClaim.Elected elected
+                        ? !elected.voters().isEmpty()
+                        : one instanceof ConsensusClaim.Decision)) {
             StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
             for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
                 assertThat(drawing.omitted()).isEmpty();
-                assertThat(drawing.texts()).map(text -> text.words()).noneMatch(words -> words.endsWith("…"));
+                assertThat(drawing.texts())
+                        .map(text -> text.words())
+                        .noneMatch(words -> words.endsWith("…"));
             }
         }
     }

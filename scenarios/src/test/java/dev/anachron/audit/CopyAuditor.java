@@ -83,7 +83,8 @@ final class CopyAuditor {
                     && rule.reason().kind() == Reason.Kind.ACTS
                     && rule.reason().atNanos() == rule.atNanos();
         } else if (claim instanceof Copy.Unflushed lost) {
-            return exists(lost.change()) && !lost.nodes().isEmpty()
+            return exists(lost.change())
+                    && !lost.nodes().isEmpty()
                     && lost.nodes().stream().allMatch(node -> losses.isUnflushed(lost, node));
         } else if (claim instanceof Copy.Decided decided) {
             Reason reason = decided.reason();

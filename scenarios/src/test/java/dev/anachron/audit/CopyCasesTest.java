@@ -1,12 +1,11 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.Conclusion;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -116,7 +115,8 @@ class CopyCasesTest {
         Judged judged = judged(name);
         for (Judged.Finding finding : judged.explained()) {
             assertThat(judged.claims(finding))
-                    .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
+                    .allMatch(claim ->
+                            Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
         }
         assertThat(judged.explained().stream().map(judged::story).toList().toString())
                 .contains(said)

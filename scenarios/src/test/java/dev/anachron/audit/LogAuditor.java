@@ -1,9 +1,5 @@
 package dev.anachron.audit;
 
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultType;
-import java.util.List;
-
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
@@ -20,11 +16,14 @@ import dev.anachron.explain.ConsensusClaim.Removed;
 import dev.anachron.explain.ConsensusClaim.Restored;
 import dev.anachron.explain.ConsensusClaim.Unready;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks the claims about the entries that nodes committed, kept and lost. */
@@ -69,8 +68,10 @@ record LogAuditor(ConsensusAuditor trace) {
         if (!claim.members().isEmpty()) {
             return isTrue(new Members(claim.atNanos(), claim.noted(), claim.members()));
         }
-        return trace.before(claim.noted(), Noted.class).anyMatch(one -> one.fact() instanceof Fact.Snapshot)
-                || book(claim).log.values().stream().noneMatch(entry -> entry.content() instanceof MemberList);
+        return trace.before(claim.noted(), Noted.class)
+                        .anyMatch(one -> one.fact() instanceof Fact.Snapshot)
+                || book(claim).log.values().stream()
+                        .noneMatch(entry -> entry.content() instanceof MemberList);
     }
 
     boolean isTrue(Members claim) {
@@ -101,7 +102,7 @@ record LogAuditor(ConsensusAuditor trace) {
                                 && one.atNanos() <= claim.crashNanos()
                                 && committed(one) >= version.position());
         return saved == claim.saved()
- && trace.all(TraceEvent.Saved.class).findAny().isPresent()
+                && trace.all(TraceEvent.Saved.class).findAny().isPresent()
                 && hasItsFault(claim)
                 && answered
                 && trace.crashed(stored.node(), claim.crashNanos(), claim.crashNanos() + 1)
@@ -111,14 +112,24 @@ record LogAuditor(ConsensusAuditor trace) {
     private boolean hasItsFault(Forgot claim) {
         NodeId node = claim.noted().node();
         long startNanos = trace.all(ProcessChanged.class)
-                .filter(one -> one.node().equals(node) && one.atNanos() >= claim.crashNanos() && one.change() == ProcessChanged.Change.RESTARTED)
-                .mapToLong(ProcessChanged::atNanos).findFirst().orElse(Long.MAX_VALUE);
+                .filter(one -> one.node().equals(node)
+                        && one.atNanos() >= claim.crashNanos()
+                        && one.change() == ProcessChanged.Change.RESTARTED)
+                .mapToLong(ProcessChanged::atNanos)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
         List<FaultChanged> suspects = trace.all(FaultChanged.class)
-                .filter(one -> claim.saved() && one.began() && one.atNanos() <= startNanos && one.description().parties().contains(node))
+                .filter(one -> claim.saved()
+                        && one.began()
+                        && one.atNanos() <= startNanos
+                        && one.description().parties().contains(node))
                 .filter(one -> one.description().type() == FaultType.DISK
-                        || (one.description().type() == FaultType.POWER_CUT && one.atNanos() >= claim.crashNanos()))
+                        || (one.description().type() == FaultType.POWER_CUT
+                                && one.atNanos() >= claim.crashNanos()))
                 .toList();
-        return claim.fault() == null ? suspects.size() != 1 : suspects.equals(List.of(claim.fault()));
+        return claim.fault() == null
+                ? suspects.size() != 1
+                : suspects.equals(List.of(claim.fault()));
     }
 
     /** The last index that a node found at its next start. */

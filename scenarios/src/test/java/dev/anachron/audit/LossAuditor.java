@@ -1,20 +1,19 @@
 package dev.anachron.audit;
 
-import dev.anachron.base.Command;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultType;
-import dev.anachron.history.Operation;
-import dev.anachron.spi.Request;
-
 import dev.anachron.audit.Ledger.Book;
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.explain.Copy;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -168,16 +167,19 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
 
     boolean isUnflushed(Copy.Unflushed lost, NodeId node) {
         Ledger restarted = trace.of(ProcessChanged.class)
-                .filter(one -> one.node().equals(node) && one.atNanos() >= lost.atNanos()
+                .filter(one -> one.node().equals(node)
+                        && one.atNanos() >= lost.atNanos()
                         && one.change() == ProcessChanged.Change.RESTARTED)
                 .findFirst()
                 .map(one -> Ledger.after(trace, one.atNanos()))
                 .orElseGet(() -> Ledger.atTheEnd(trace));
         return !holdings.surelyHas(restarted.of(node), lost.change())
                 && trace.of(ProcessChanged.class)
-                        .filter(crash -> crash.node().equals(node) && crash.atNanos() == lost.atNanos())
-                        .anyMatch(crash -> trace.of(FaultChanged.class).anyMatch(strike -> strike.fault() == crash.fault()
-                                && strike.description().type() == FaultType.POWER_CUT));
+                        .filter(crash ->
+                                crash.node().equals(node) && crash.atNanos() == lost.atNanos())
+                        .anyMatch(crash -> trace.of(FaultChanged.class)
+                                .anyMatch(strike -> strike.fault() == crash.fault()
+                                        && strike.description().type() == FaultType.POWER_CUT));
     }
 
     /** A merge of counters can drop something only after two nodes have been asked to add. */
@@ -187,7 +189,11 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                 .toList();
         return !changes.stream().allMatch(one -> one.command() instanceof Command.Add)
                 || auditor.before(merged, Delivered.class)
-                        .filter(got -> got.message() instanceof Request request && !request.command().readsOnly())
-                        .map(Delivered::to).distinct().count() > 1;
+                                .filter(got -> got.message() instanceof Request request
+                                        && !request.command().readsOnly())
+                                .map(Delivered::to)
+                                .distinct()
+                                .count()
+                        > 1;
     }
 }

@@ -35,7 +35,10 @@ record OutageAuditor(Auditor auditor) {
         } else if (claim instanceof OutageClaim.Stretch stretch) {
             return stretch.nanos() > 0
                     && new WaitAuditor(auditor.trace).fill(stretch)
-                    && (!stretch.open() || auditor.run.history().operations().stream().anyMatch(one -> !one.ok() && one.returnedNanos() == stretch.untilNanos()))
+                    && (!stretch.open()
+                            || auditor.run.history().operations().stream()
+                                    .anyMatch(one -> !one.ok()
+                                            && one.returnedNanos() == stretch.untilNanos()))
                     && stretch.claims()
                             .allMatch(one -> auditor.isTrue(one) && belongs(one, stretch));
         } else if (claim instanceof OutageClaim.Mute mute) {
@@ -97,7 +100,13 @@ record OutageAuditor(Auditor auditor) {
                         || (own.contains(slow)
                                 && slow.invokedNanos() == outage.fromNanos()
                                 && slow.returnedNanos() == outage.atNanos()))
-                && outage.answeredNanos() == own.stream().filter(Operation::ok).mapToLong(Operation::returnedNanos).filter(nanos -> nanos >= outage.atNanos()).min().orElse(SimTime.NEVER)
+                && outage.answeredNanos()
+                        == own.stream()
+                                .filter(Operation::ok)
+                                .mapToLong(Operation::returnedNanos)
+                                .filter(nanos -> nanos >= outage.atNanos())
+                                .min()
+                                .orElse(SimTime.NEVER)
                 && (outage.healedNanos() == SimTime.NEVER
                         || auditor.trace
                                 .of(FaultChanged.class)
@@ -112,10 +121,13 @@ record OutageAuditor(Auditor auditor) {
     private boolean belongs(Claim claim, OutageClaim.Stretch stretch) {
         if (claim instanceof Path.Waited waited) {
             Ledger then = Ledger.after(auditor.trace, stretch.atNanos());
-            return  waited.by().stream().map(then::of).allMatch(node -> node.up && !node.paused);
-        } else if (claim instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP && some.count() == 1) {
+            return waited.by().stream().map(then::of).allMatch(node -> node.up && !node.paused);
+        } else if (claim instanceof Path.Messages some
+                && some.end() == Path.End.GIVEN_UP
+                && some.count() == 1) {
             return false; // A single answer of that kind follows from the wait.
-        } else if (claim instanceof Path path && (path instanceof Path.Stopped
+        } else if (claim instanceof Path path
+                && (path instanceof Path.Stopped
                         || path instanceof Path.Leaderless
                         || path instanceof Path.Messages
                         || path instanceof Path.Refused)) {
@@ -145,10 +157,12 @@ record OutageAuditor(Auditor auditor) {
                 .toList();
         Predicate<NodeId> near =
                 party -> party.equals(sides.client()) || sides.near().contains(party);
-        Predicate<NodeId> far = party -> sides.far().contains(party) || sides.farClients().contains(party);
+        Predicate<NodeId> far =
+                party -> sides.far().contains(party) || sides.farClients().contains(party);
         Ledger then = Ledger.after(auditor.trace, sides.atNanos());
         Set<Long> across = between(Sent.class, sides.atNanos() - 1, sides.untilNanos())
-                .filter(one -> (near.test(one.from()) && far.test(one.to())) || (far.test(one.from()) && near.test(one.to())))
+                .filter(one -> (near.test(one.from()) && far.test(one.to()))
+                        || (far.test(one.from()) && near.test(one.to())))
                 .map(Sent::id)
                 .collect(Collectors.toSet());
         return !across.isEmpty()
@@ -156,10 +170,16 @@ record OutageAuditor(Auditor auditor) {
                         .noneMatch(one -> across.contains(one.id()))
                 && sides.far().stream().noneMatch(near)
                 && sides.total() == nodes.size()
-                && nodes.stream().filter(near.or(far).negate()).map(then::of).allMatch(node -> !node.up || node.paused)
+                && nodes.stream()
+                        .filter(near.or(far).negate())
+                        .map(then::of)
+                        .allMatch(node -> !node.up || node.paused)
                 && (sides.client() == null
-                        || auditor.trace.of(Sent.class).anyMatch(one -> across.contains(one.id())
-                                && (one.from().equals(sides.client()) || one.to().equals(sides.client()))));
+                        || auditor.trace
+                                .of(Sent.class)
+                                .anyMatch(one -> across.contains(one.id())
+                                        && (one.from().equals(sides.client())
+                                                || one.to().equals(sides.client()))));
     }
 
     private long drift(NodeId node, long atNanos) {
@@ -204,7 +224,9 @@ record OutageAuditor(Auditor auditor) {
                 .map(one -> List.<Object>of(one.from(), one.to(), one.atNanos()))
                 .collect(Collectors.toSet());
         return lengths.size() >= claim.count()
-                && (claim.answerNanos() == 0 || (claim.count() > claim.parties().size() && claim.answerNanos() > claim.longestNanos()))
+                && (claim.answerNanos() == 0
+                        || (claim.count() > claim.parties().size()
+                                && claim.answerNanos() > claim.longestNanos()))
                 && lengths.containsAll(List.of(claim.shortestNanos(), claim.longestNanos()))
                 && timers.stream().map(TimerFired::node).toList().containsAll(claim.parties())
                 && timers.stream()

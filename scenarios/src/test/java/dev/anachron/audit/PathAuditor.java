@@ -70,7 +70,7 @@ final class PathAuditor {
                     && (refused.type().isEmpty()
                             || within(Delivered.class, claim)
                                     .anyMatch(one -> refused.by().contains(one.to())
- && refused.to().contains(one.from())
+                                            && refused.to().contains(one.from())
                                             && one.message().type().equals(refused.type())))
                     && (refused.always()
                             || reasons(claim, Reason.Kind.REFUSES)
@@ -112,9 +112,17 @@ final class PathAuditor {
                             .noneMatch(one -> one.from().equals(silent.client())
                                     && one.atNanos() > claim.atNanos()
                                     && one.atNanos() < claim.untilNanos())
-                    && (silent.asked() == null || within(Sent.class, claim).anyMatch(one -> one.atNanos() == claim.atNanos() && one.from().equals(silent.client()) && one.to().equals(silent.asked())))
- && (!silent.gaveUp() || within(Completed.class, claim).anyMatch(one -> one.atNanos() == claim.untilNanos() && one.client().equals(silent.client()) && !one.outcome().equals("ok")))
- && (!silent.paused()
+                    && (silent.asked() == null
+                            || within(Sent.class, claim)
+                                    .anyMatch(one -> one.atNanos() == claim.atNanos()
+                                            && one.from().equals(silent.client())
+                                            && one.to().equals(silent.asked())))
+                    && (!silent.gaveUp()
+                            || within(Completed.class, claim)
+                                    .anyMatch(one -> one.atNanos() == claim.untilNanos()
+                                            && one.client().equals(silent.client())
+                                            && !one.outcome().equals("ok")))
+                    && (!silent.paused()
                             || was(
                                     silent.client(),
                                     ProcessChanged.Change.PAUSED,
@@ -122,10 +130,12 @@ final class PathAuditor {
                                     claim.untilNanos()));
         } else if (claim instanceof Path.Asked asked) {
             List<NodeId> all = within(Sent.class, claim)
-                    .filter(one -> one.from().equals(asked.client()) && one.atNanos() < claim.untilNanos())
+                    .filter(one ->
+                            one.from().equals(asked.client()) && one.atNanos() < claim.untilNanos())
                     .map(Sent::to)
                     .toList();
-            return all.containsAll(asked.nodes()) && asked.only() == asked.nodes().containsAll(all);
+            return all.containsAll(asked.nodes())
+                    && asked.only() == asked.nodes().containsAll(all);
         } else if (claim instanceof Path.NeverStood) {
             return candidacies(claim).allMatch(one -> one.atNanos() == claim.untilNanos());
         } else if (claim instanceof Path.Queue queue) {
@@ -181,7 +191,9 @@ final class PathAuditor {
     private boolean isNews(Sent sent) {
         return trace.of(Delivered.class)
                 .takeWhile(one -> one.atNanos() < sent.atNanos())
-                .noneMatch(one -> one.from().equals(sent.from()) && one.to().equals(sent.to()) && one.message().equals(sent.message()));
+                .noneMatch(one -> one.from().equals(sent.from())
+                        && one.to().equals(sent.to())
+                        && one.message().equals(sent.message()));
     }
 
     /** Whether the operation for which the client had first sent this request had ended without an answer. */

@@ -1,7 +1,5 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.TransactionClaim.Unvoted;
-
 import static dev.anachron.audit.JournalAuditor.together;
 
 import dev.anachron.base.Action;
@@ -27,6 +25,7 @@ import dev.anachron.explain.TransactionClaim.SplitSnapshot;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Unchecked;
 import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.explain.TransactionClaim.Unvoted;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
@@ -198,8 +197,10 @@ final class TransactionAuditor {
         return journal.precede(twice.atNanos(), twice.first(), twice.second())
                 && twice.first().who().equals(twice.second().who())
                 && (!together(twice.first(), twice.second())
-                        || journal.of(twice.first().entry().attempt()).anyMatch(one -> one.write().isPresent()
-                                && twice.first().entry().isBefore(one) && one.isBefore(twice.second().entry())))
+                        || journal.of(twice.first().entry().attempt())
+                                .anyMatch(one -> one.write().isPresent()
+                                        && twice.first().entry().isBefore(one)
+                                        && one.isBefore(twice.second().entry())))
                 && Stream.of(twice.first().entry(), twice.second().entry())
                         .allMatch(one -> one.is(Committed.class) || one.is(Applied.class));
     }
@@ -208,7 +209,8 @@ final class TransactionAuditor {
         JournalEntry first = claim.abort().entry();
         JournalEntry last = claim.last().entry();
         List<JournalEntry> aborts = journal.all()
-                .filter(one -> !one.isBefore(first) && !last.isBefore(one)
+                .filter(one -> !one.isBefore(first)
+                        && !last.isBefore(one)
                         && one.attempt().client().equals(first.attempt().client())
                         && one.step() instanceof Aborted abort
                         && List.of(Ground.TIME_OUT, Ground.GIVEN_UP).contains(abort.ground())
@@ -239,8 +241,9 @@ final class TransactionAuditor {
                 && (end.step() instanceof Victim victim
                         ? victim.cycle().equals(cycle)
                         : end.step() instanceof Aborted abort
-                                && (abort.ground() == Ground.TIME_OUT || abort.ground() == Ground.GIVEN_UP)
- && IntStream.range(0, waits.size())
+                                && (abort.ground() == Ground.TIME_OUT
+                                        || abort.ground() == Ground.GIVEN_UP)
+                                && IntStream.range(0, waits.size())
                                         .allMatch(i -> ((Waited) waits.get(i).step())
                                                 .blockers()
                                                 .contains(cycle.get((i + 1) % cycle.size()))));

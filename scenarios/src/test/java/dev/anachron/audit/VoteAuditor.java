@@ -187,8 +187,7 @@ record VoteAuditor(ConsensusAuditor trace) {
                 && (2 * claim.acceptors().size() > claim.nodes()
                         || ballots.values().stream()
                                 .allMatch(
-                                        some -> some.size() <= claim.acceptors().size()))
-                ;
+                                        some -> some.size() <= claim.acceptors().size()));
     }
 
     boolean isTrue(Proposed claim) {

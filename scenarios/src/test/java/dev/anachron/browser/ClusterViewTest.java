@@ -68,7 +68,8 @@ class ClusterViewTest {
         try (Opened opened = measuring(screen)) {
             List<String> flaws = new ArrayList<>();
             for (int nodes = 1; nodes <= 9; nodes++) {
-                flaws.addAll(flaws(opened, nodes + " nodes", new Source("cuts.yaml", generated(nodes))));
+                flaws.addAll(
+                        flaws(opened, nodes + " nodes", new Source("cuts.yaml", generated(nodes))));
             }
             assertThat(String.join("\n", flaws)).isEmpty();
         }
@@ -77,13 +78,17 @@ class ClusterViewTest {
     @Test
     void thePictureDoesNotTellThatAMessageWillBeLost(Screen screen) throws Exception {
         String delivered = films(new Source("a.yaml", ONE_WRITE)).get(0);
-        String lost = films(new Source("b.yaml", ONE_WRITE + "faults: [ { at: 1008ms, crash: [n1, n2, n3] } ]")).get(0);
+        String lost = films(new Source(
+                        "b.yaml", ONE_WRITE + "faults: [ { at: 1008ms, crash: [n1, n2, n3] } ]"))
+                .get(0);
         try (Opened opened = measuring(screen)) {
             assertThat(picture(opened, lost, 1005))
                     .contains("write x=7 from c1")
                     .containsPattern("ElectionTimeout in [1-9]")
                     .isEqualTo(picture(opened, delivered, 1005));
-            assertThat(picture(opened, lost, 1011)).contains("message lost").doesNotContain("ElectionTimeout");
+            assertThat(picture(opened, lost, 1011))
+                    .contains("message lost")
+                    .doesNotContain("ElectionTimeout");
         }
     }
 
@@ -93,10 +98,12 @@ class ClusterViewTest {
             opened.in(1, ".tale .why > li").last().click();
             opened.view(1, "cluster");
             double line = opened.in(1, ".cluster .wall").boundingBox().x;
-            List<Boolean> left = List.of(".outvoted", "[data-party=c1]", ".leads", "[data-party=c2]").stream()
-                    .map(party -> opened.in(1, ".cluster " + party).boundingBox().x < line)
-                    .toList();
-            assertThat(left).isIn(List.of(true, true, false, false), List.of(false, false, true, true));
+            List<Boolean> left =
+                    List.of(".outvoted", "[data-party=c1]", ".leads", "[data-party=c2]").stream()
+                            .map(party -> opened.in(1, ".cluster " + party).boundingBox().x < line)
+                            .toList();
+            assertThat(left)
+                    .isIn(List.of(true, true, false, false), List.of(false, false, true, true));
 
             opened.in(1, "[data-party=n2]").click();
             assertThat(selection(opened)).isEqualTo("party 1");
@@ -104,32 +111,39 @@ class ClusterViewTest {
             Locator message = opened.in(1, ".cluster [data-message]").first();
             message.focus();
             opened.press("Enter");
-            assertThat(selection(opened)).isEqualTo("message " + message.getAttribute("data-message"));
-            assertThat(opened.in(1, ".cluster :focus").getAttribute("aria-pressed")).isEqualTo("true");
+            assertThat(selection(opened))
+                    .isEqualTo("message " + message.getAttribute("data-message"));
+            assertThat(opened.in(1, ".cluster :focus").getAttribute("aria-pressed"))
+                    .isEqualTo("true");
         }
     }
 
     /** Some have shards, regions or both. Each cut ends before the next begins. */
     private static String generated(int count) {
-        List<String> nodes = IntStream.rangeClosed(1, count).mapToObj(node -> "n" + node).toList();
-        StringBuilder text = new StringBuilder("name: cuts\nquestion: What is drawn?\nseed: 1\nduration: 900ms\n");
-        text.append("cluster: { protocol: raft, nodes: " + count + (count == 6 || count == 8 ? ", shards: 2 }\n" : " }\n"));
+        List<String> nodes =
+                IntStream.rangeClosed(1, count).mapToObj(node -> "n" + node).toList();
+        StringBuilder text = new StringBuilder(
+                "name: cuts\nquestion: What is drawn?\nseed: 1\nduration: 900ms\n");
+        text.append("cluster: { protocol: raft, nodes: " + count
+                + (count == 6 || count == 8 ? ", shards: 2 }\n" : " }\n"));
         if (count % 4 == 0) {
-            text.append("network: { regions: { europe: " + nodes.subList(0, 3) + ", asia: " + nodes.subList(3, count)
-                    + " }, between: { europe-asia: 20ms } }\n");
+            text.append("network: { regions: { europe: " + nodes.subList(0, 3) + ", asia: "
+                    + nodes.subList(3, count) + " }, between: { europe-asia: 20ms } }\n");
         }
         List<String> parties = new ArrayList<>(nodes);
         text.append("clients:\n");
         for (String client : List.of("c1", "c2", "a_client_with_a_long_name")) {
             parties.add(client);
-            text.append("  - { name: " + client + ", workload: { register: { keys: 2 } }, rate: 50/s, retry: 20ms }\n");
+            text.append("  - { name: " + client
+                    + ", workload: { register: { keys: 2 } }, rate: 50/s, retry: 20ms }\n");
         }
         text.append("faults:\n");
         Random random = new Random(count);
         for (int turn = 0; turn < 10; turn++) {
             Collections.shuffle(parties, random);
             String cut = cut(turn % 5, parties, 1 + random.nextInt(parties.size() - 2));
-            text.append("  - { at: " + (300 + 60 * turn) + "ms, for: 59ms, partition: " + cut + " }\n");
+            text.append(
+                    "  - { at: " + (300 + 60 * turn) + "ms, for: 59ms, partition: " + cut + " }\n");
         }
         return text.toString();
     }
@@ -138,19 +152,27 @@ class ClusterViewTest {
         List<String> first = parties.subList(0, border);
         List<String> rest = parties.subList(border, parties.size());
         List<String> fewer = rest.subList(1, rest.size());
-        List<String> nodes = parties.stream().filter(party -> party.startsWith("n")).toList();
+        List<String> nodes =
+                parties.stream().filter(party -> party.startsWith("n")).toList();
         return switch (kind) {
             case 0 -> List.of(first, rest).toString();
             case 1 -> List.of(first, fewer).toString();
             case 2 -> List.of(first, rest.subList(0, 1), fewer).toString();
             case 3 -> "{ from: " + first + ", to: " + rest + " }";
-            default -> List.of(nodes.subList(0, 1), nodes.size() > 1 ? nodes.subList(1, nodes.size()) : List.of("c1")).toString();
+            default ->
+                List.of(
+                                nodes.subList(0, 1),
+                                nodes.size() > 1 ? nodes.subList(1, nodes.size()) : List.of("c1"))
+                        .toString();
         };
     }
 
     private static Opened open(Screen screen) {
-        NewContextOptions how = new NewContextOptions().setViewportSize(1366, 768).setReducedMotion(ReducedMotion.REDUCE);
-        return screen.open(screen.pages().made("dethroned-leader", "--variant", "local"), "", how).ready();
+        NewContextOptions how = new NewContextOptions()
+                .setViewportSize(1366, 768)
+                .setReducedMotion(ReducedMotion.REDUCE);
+        return screen.open(screen.pages().made("dethroned-leader", "--variant", "local"), "", how)
+                .ready();
     }
 
     private static Opened measuring(Screen screen) throws Exception {
@@ -160,11 +182,13 @@ class ClusterViewTest {
     }
 
     private static Object selection(Opened opened) {
-        return opened.page().evaluate("Anachron.stage.selection.kind + ' ' + Anachron.stage.selection.id");
+        return opened.page()
+                .evaluate("Anachron.stage.selection.kind + ' ' + Anachron.stage.selection.id");
     }
 
     private static String picture(Opened opened, String film, int atMillis) {
-        return (String) opened.page().evaluate("asked => pictureOf(asked)", List.of(film, atMillis));
+        return (String)
+                opened.page().evaluate("asked => pictureOf(asked)", List.of(film, atMillis));
     }
 
     private static List<String> flaws(Opened opened, String name, Source source) throws Exception {

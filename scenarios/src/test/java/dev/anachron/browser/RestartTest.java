@@ -34,7 +34,8 @@ class RestartTest {
             opened.press("ArrowRight");
             assertThat(event(opened)).isEqualTo(event + 1);
             opened.seeAll();
-            assertThat(opened.in(1, ".view[data-view=cluster] .cluster").count()).isEqualTo(1);
+            assertThat(opened.in(1, ".view[data-view=cluster] .cluster").count())
+                    .isEqualTo(1);
         }
     }
 

@@ -107,7 +107,9 @@ final class Agreement {
         }
         if (subject.equals("stale-reads") && !back) {
             expect(
-                    variant.row().staleReads().equals(mark.wrong() && mark.value().isEmpty() ? "0" : mark.value()),
+                    variant.row()
+                            .staleReads()
+                            .equals(mark.wrong() && mark.value().isEmpty() ? "0" : mark.value()),
                     name + "has " + variant.row().staleReads() + " stale reads in one table and is"
                             + " marked " + mark.text());
         }

@@ -40,7 +40,8 @@ class AnachronTest {
         } catch (AssertionError e) {
             assertThat(e)
                     .hasMessageStartingWith("durability violated with seed 1: ")
-                    .hasMessageContaining("\n  0.200 s  The network split: a partition of n1 and c1 from n2 and c2.")
+                    .hasMessageContaining(
+                            "\n  0.200 s  The network split: a partition of n1 and c1 from n2 and c2.")
                     .hasMessageContaining("was lost");
             String said = String.valueOf(e.getMessage());
             Path page = Path.of(URI.create(said.substring(said.indexOf("file:"))));

@@ -1,7 +1,5 @@
 package dev.anachron.run;
 
-import dev.anachron.page.ReportSummary;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.browser.Request;
@@ -13,6 +11,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.page.Reply;
+import dev.anachron.page.ReportSummary;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.report.Report;

@@ -72,9 +72,7 @@ public final class MeasureSentences {
             case "p50" -> "a typical " + noun + " took " + time;
             case "mean" -> noun + "s took " + time + " on average";
             case "max" -> "the slowest " + noun + " took " + time;
-            default ->
-                share(statistic) + " of " + noun
-                        + "s took at most " + time;
+            default -> share(statistic) + " of " + noun + "s took at most " + time;
         };
     }
 

@@ -1,7 +1,5 @@
 package dev.anachron.engine;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -12,6 +10,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.AttemptId;
 import dev.anachron.spi.internal.Journal;
+import dev.anachron.spi.internal.RuleLog;
 import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.trace.Reason;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.anachron.engine;
 
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;

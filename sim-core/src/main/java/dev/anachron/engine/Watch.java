@@ -76,9 +76,15 @@ final class Watch {
         long generation = longest == null ? 0 : longest.generation;
         if (generation != seen.timer) {
             seen.timer = generation;
-            timeouts.add(longest == null
-                    ? new States.Timeout(seen.atNanos, process.id, null, 0, 0)
-                    : new States.Timeout(seen.atNanos, process.id, longest.timer, longest.localSetNanos, longest.lengthNanos()));
+            timeouts.add(
+                    longest == null
+                            ? new States.Timeout(seen.atNanos, process.id, null, 0, 0)
+                            : new States.Timeout(
+                                    seen.atNanos,
+                                    process.id,
+                                    longest.timer,
+                                    longest.localSetNanos,
+                                    longest.lengthNanos()));
         }
     }
 

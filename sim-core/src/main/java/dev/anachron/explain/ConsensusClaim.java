@@ -1,12 +1,11 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.FaultChanged;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,8 +106,12 @@ public sealed interface ConsensusClaim extends Claim {
      * @param saved whether it had written it to its disk
      * @param fault for saved data, the power cut or the fault of that disk; null unless there is exactly one
      */
-    record Forgot(long atNanos, Noted noted, boolean saved, long crashNanos, @Nullable FaultChanged fault)
-            implements ConsensusClaim, Decision {}
+    record Forgot(
+            long atNanos,
+            Noted noted,
+            boolean saved,
+            long crashNanos,
+            @Nullable FaultChanged fault) implements ConsensusClaim, Decision {}
 
     /**
      * A node removed an entry because of a message that did not justify it.
@@ -151,8 +154,7 @@ public sealed interface ConsensusClaim extends Claim {
     /**
      * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
      */
-    record Quorum(
-            long atNanos, Noted noted,  long ballot, List<NodeId> acceptors, int nodes)
+    record Quorum(long atNanos, Noted noted, long ballot, List<NodeId> acceptors, int nodes)
             implements ConsensusClaim, Decision {
         public boolean byMinority() {
             return 2 * acceptors.size() <= nodes;

@@ -1,17 +1,15 @@
 package dev.anachron.explain;
 
-import dev.anachron.spi.Fact;
-import java.util.Optional;
-
 import dev.anachron.base.Described;
-import dev.anachron.base.OralMessage;
-
 import dev.anachron.base.NodeId;
+import dev.anachron.base.OralMessage;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,14 +52,18 @@ public sealed interface GeneralsClaim extends Claim {
             List<Delivered> reports,
             List<NodeId> silent,
             long late,
-            boolean deeper) implements GeneralsClaim {
+            boolean deeper)
+            implements GeneralsClaim {
         public int voices() {
             return reports.size() + silent.size();
         }
 
         public Optional<Described> majority() {
-            List<Described> plans = reports.stream().map(report -> plan(report.message())).toList();
-            return plans.stream().filter(one -> 2 * plans.stream().filter(one::equals).count() > voices()).findFirst();
+            List<Described> plans =
+                    reports.stream().map(report -> plan(report.message())).toList();
+            return plans.stream()
+                    .filter(one -> 2 * plans.stream().filter(one::equals).count() > voices())
+                    .findFirst();
         }
 
         public Fact.Chosen chosen() {
@@ -70,8 +72,10 @@ public sealed interface GeneralsClaim extends Claim {
 
         /** Whether he decided on what the commander had told him. */
         public boolean obeyed() {
-            return reports.stream().map(report -> (OralMessage) report.message())
-                    .anyMatch(order -> order.path().size() == 1 && order.plan().equals(chosen().value()));
+            return reports.stream()
+                    .map(report -> (OralMessage) report.message())
+                    .anyMatch(order ->
+                            order.path().size() == 1 && order.plan().equals(chosen().value()));
         }
     }
 

@@ -1,13 +1,11 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.SimTime;
-
-import java.util.Optional;
-
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +38,8 @@ public sealed interface OutageClaim extends Claim {
                     .anyMatch(one -> one instanceof Step.Fault || one instanceof Step.Processes);
             return new Claims(story)
                     .all(Outage.class)
-                    .reduce((first, later) -> struck || 3 * later.nanos() < first.nanos() ? first : later);
+                    .reduce((first, later) ->
+                            struck || 3 * later.nanos() < first.nanos() ? first : later);
         }
 
         public long nanos() {
@@ -67,7 +66,8 @@ public sealed interface OutageClaim extends Claim {
      * @param obstacles what kept them there, the most important first
      * @param open whether it ends only because an operation ended without success, so that the trouble may have gone on
      */
-    record Stretch(long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles, boolean open)
+    record Stretch(
+            long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles, boolean open)
             implements OutageClaim {
 
         public long nanos() {
@@ -97,7 +97,14 @@ public sealed interface OutageClaim extends Claim {
      * @param farClients those that were in touch with the far side only
      * @param total the number of all nodes
      */
-    record Sides(long atNanos, long untilNanos, @Nullable NodeId client, List<NodeId> near, List<NodeId> far, List<NodeId> farClients, int total)
+    record Sides(
+            long atNanos,
+            long untilNanos,
+            @Nullable NodeId client,
+            List<NodeId> near,
+            List<NodeId> far,
+            List<NodeId> farClients,
+            int total)
             implements OutageClaim {
         public boolean isMajority(List<NodeId> side) {
             return 2 * side.size() > total;

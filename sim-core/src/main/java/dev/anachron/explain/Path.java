@@ -1,12 +1,11 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Interval;
-import java.util.stream.Stream;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A claim about a stretch of time: where messages ended, and what nodes waited for. */
@@ -130,11 +129,17 @@ public sealed interface Path extends Claim {
      */
     record Waited(Tally tally, String what, List<Spell> spells) implements Repeated {
         public Waited plus(Waited other) {
-            return new Waited(tally.plus(other.tally), what, Stream.concat(spells.stream(), other.spells.stream()).toList());
+            return new Waited(
+                    tally.plus(other.tally),
+                    what,
+                    Stream.concat(spells.stream(), other.spells.stream()).toList());
         }
 
         public List<Interval> times(NodeId node) {
-            return spells.stream().filter(one -> one.node().equals(node)).map(Spell::time).toList();
+            return spells.stream()
+                    .filter(one -> one.node().equals(node))
+                    .map(Spell::time)
+                    .toList();
         }
     }
 
@@ -148,14 +153,22 @@ public sealed interface Path extends Claim {
      * @param asked the node to which it sent something at the first moment, if any
      * @param gaveUp whether it gave up its operation at the last moment
      */
-    record Silent(long atNanos, long untilNanos, NodeId client, boolean paused, @Nullable NodeId asked, boolean gaveUp) implements Path {}
+    record Silent(
+            long atNanos,
+            long untilNanos,
+            NodeId client,
+            boolean paused,
+            @Nullable NodeId asked,
+            boolean gaveUp)
+            implements Path {}
 
     /**
      * A client sent requests to nodes.
      *
      * @param only whether it sent none to others
      */
-    record Asked(long atNanos, long untilNanos, NodeId client, List<NodeId> nodes, boolean only) implements Path {}
+    record Asked(long atNanos, long untilNanos, NodeId client, List<NodeId> nodes, boolean only)
+            implements Path {}
 
     /** No node stood for election. */
     record NeverStood(long atNanos, long untilNanos) implements Path {}

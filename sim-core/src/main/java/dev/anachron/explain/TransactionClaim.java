@@ -147,7 +147,8 @@ public sealed interface TransactionClaim extends Claim {
      * @param abort the first one, by a time-out
      * @param attempts their number, from that one to the last
      */
-    record Unvoted(long atNanos, Took abort, Took last, long attempts) implements TransactionClaim {}
+    record Unvoted(long atNanos, Took abort, Took last, long attempts)
+            implements TransactionClaim {}
 
     /** One transaction ran and committed twice. */
     record CommittedTwice(long atNanos, Took first, Took second) implements TransactionClaim {}

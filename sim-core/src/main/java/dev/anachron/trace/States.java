@@ -1,12 +1,9 @@
 package dev.anachron.trace;
 
-
-import dev.anachron.spi.Timer;
-
-
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.RoleKind;
+import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +63,8 @@ public record States(List<Change> changes, List<Leased> leases, List<Timeout> ti
      * @param timer null if none runs
      * @param setNanos when it was set, by the node's monotonic clock
      */
-    public record Timeout(long atNanos, NodeId node, @Nullable Timer timer, long setNanos, long lengthNanos) {}
+    public record Timeout(
+            long atNanos, NodeId node, @Nullable Timer timer, long setNanos, long lengthNanos) {}
 
     public boolean isEmpty() {
         return changes.isEmpty();

@@ -1,11 +1,10 @@
 package dev.anachron.explain;
 
-import dev.anachron.explain.story.Explanation;
-import dev.anachron.explain.text.Narrator;
-
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.explain.story.Explanation;
+import dev.anachron.explain.text.Narrator;
 
 import java.util.List;
 

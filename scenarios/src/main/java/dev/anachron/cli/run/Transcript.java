@@ -334,7 +334,8 @@ public final class Transcript {
     public void unmet(Judged judged) {
         for (Met one : judged.expectations()) {
             if (!one.met()) {
-                String text = "expected " + one.expectation().written().infinitive() + ", but " + came(judged, one);
+                String text = "expected " + one.expectation().written().infinitive() + ", but "
+                        + came(judged, one);
                 field(
                         Judgement.undecided(judged, one) ? "open" : "not met",
                         Judgement.undecided(judged, one)

@@ -182,7 +182,8 @@ class ReasonsTest {
                   - { at: 30s, for: 200ms, crash: m1 }
                 expect: { unavailable-for: "< 2s" }
                 """);
-        assertThat(conclusion).contains("db was busy", "db got many more Fetch messages than before");
+        assertThat(conclusion)
+                .contains("db was busy", "db got many more Fetch messages than before");
     }
 
     private static String conclusion(String yaml, String... sets) throws InvalidScenarioException {

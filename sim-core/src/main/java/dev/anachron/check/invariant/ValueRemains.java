@@ -60,7 +60,9 @@ final class ValueRemains implements Remains {
                         + Value.brief(state.values(key).get(0))
                         + (change.command() instanceof Command.Remove
                                 ? ", with the item."
-                                : change.command() instanceof Command.Add ? ", which lacks it or another addition." : ", without it.")
+                                : change.command() instanceof Command.Add
+                                        ? ", which lacks it or another addition."
+                                        : ", without it.")
                 : byVersions.without(change);
     }
 

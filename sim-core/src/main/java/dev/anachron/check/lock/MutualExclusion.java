@@ -1,10 +1,5 @@
 package dev.anachron.check.lock;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Request;
-
-import dev.anachron.trace.Trace;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractChecker;
@@ -12,9 +7,11 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lock.Holds.Hold;
-
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
@@ -104,7 +101,8 @@ public final class MutualExclusion extends AbstractChecker {
         Noted ended = first.own().ended();
         String end = ended == null
                 ? ""
-                : howItEnded(first.own(), ended, run.trace()) + SimTime.moment(ended.atNanos()) + " and ";
+                : howItEnded(first.own(), ended, run.trace()) + SimTime.moment(ended.atNanos())
+                        + " and ";
         String more = late.size() == 1 ? "" : " (and " + (late.size() - 1) + " more)";
         List<Evidence> evidence = new ArrayList<>();
         evidence.add(Evidence.of(first.own().given()));

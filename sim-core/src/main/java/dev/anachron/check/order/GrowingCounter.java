@@ -214,7 +214,8 @@ final class GrowingCounter {
         for (int gap = 0; gap < sums.length; gap++) {
             most += possible[gap];
             if (most < sums[gap]) {
-                return wrong("the additions that it can include make only " + most, gap, changes, 0);
+                return wrong(
+                        "the additions that it can include make only " + most, gap, changes, 0);
             }
         }
         int window = (int) Math.min(sums.length, WINDOW / (changes.length + 1L) + 1);

@@ -107,7 +107,8 @@ final class PossibleSums {
             named.add(answered);
         }
         return Verdict.invalid(
-                operation.text() + ", but the additions that it can include make only " + most + ".",
+                operation.text() + ", but the additions that it can include make only " + most
+                        + ".",
                 Witness.evidence(on, named.stream().mapToInt(i -> i).toArray()));
     }
 }

@@ -1,27 +1,25 @@
 package dev.anachron.explain.builder;
 
-import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.consensus.DiskSteps;
-import dev.anachron.explain.consensus.LogSteps;
-import dev.anachron.explain.evidence.NodeFacts;
-import dev.anachron.explain.consensus.ProposalSteps;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.consensus.VoteSteps;
-
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.ConsensusClaim.Disagreed;
 import dev.anachron.explain.ConsensusClaim.Proposed;
 import dev.anachron.explain.ConsensusClaim.Quorum;
 import dev.anachron.explain.ConsensusClaim.RuleBroken;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.explain.consensus.DiskSteps;
+import dev.anachron.explain.consensus.LogSteps;
+import dev.anachron.explain.consensus.ProposalSteps;
+import dev.anachron.explain.consensus.VoteSteps;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.Span;
-import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
@@ -47,15 +45,22 @@ public final class FactStory {
     public static List<Claim> of(List<Noted> shown, StoryBuilder story) {
         Noted last = shown.get(shown.size() - 1);
         FactStory teller = new FactStory(story);
-        return teller.end(shown, shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(shown.get(0), last), conclusion(shown));
+        return teller.end(
+                shown,
+                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(shown.get(0), last),
+                conclusion(shown));
     }
 
     /** The last claim about facts that contradict an invariant. */
     public static Claim conclusion(List<Noted> shown) {
         long endNanos = shown.stream().mapToLong(Noted::atNanos).max().orElseThrow();
         boolean disagree = shown.size() == 2
-                && shown.stream().allMatch(noted -> noted.fact() instanceof Fact.Chosen || noted.fact() instanceof Fact.Apply);
-        return disagree ? new Disagreed(endNanos, shown.get(0), shown.get(1)) : new Conclusion.Broken(endNanos, shown);
+                && shown.stream()
+                        .allMatch(noted -> noted.fact() instanceof Fact.Chosen
+                                || noted.fact() instanceof Fact.Apply);
+        return disagree
+                ? new Disagreed(endNanos, shown.get(0), shown.get(1))
+                : new Conclusion.Broken(endNanos, shown);
     }
 
     /** Tells of the step that broke the rule with this name. */
@@ -231,5 +236,4 @@ public final class FactStory {
     public static void tellRivals(List<Noted> elections, StoryBuilder story) {
         new VoteSteps(new NodeFacts(story.part)).ofRivals(elections).forEach(story::add);
     }
-
 }

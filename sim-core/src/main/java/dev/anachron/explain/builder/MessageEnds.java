@@ -1,14 +1,10 @@
 package dev.anachron.explain.builder;
 
-import java.util.Set;
-import java.util.TreeSet;
-
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Tally;
-
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Path;
 import dev.anachron.explain.Path.End;
 import dev.anachron.explain.Path.Purpose;
+import dev.anachron.explain.Tally;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
@@ -26,6 +22,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Follows messages to their ends, and counts those that ended alike. */

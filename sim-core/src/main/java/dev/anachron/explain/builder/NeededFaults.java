@@ -1,10 +1,9 @@
 package dev.anachron.explain.builder;
 
+import dev.anachron.check.Dossier;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
-
-import dev.anachron.check.Dossier;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 

@@ -2,12 +2,11 @@ package dev.anachron.explain.builder;
 
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Step;
-
 import dev.anachron.explain.ConsensusClaim.Decision;
 import dev.anachron.explain.ConsensusClaim.Miscounted;
 import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;

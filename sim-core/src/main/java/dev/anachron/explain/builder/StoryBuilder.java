@@ -1,18 +1,17 @@
 package dev.anachron.explain.builder;
 
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.consensus.WrongDecisions;
-
-import dev.anachron.base.DescriptionSearch;
-import dev.anachron.base.NodeId;
-import dev.anachron.check.Dossier;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.ClusterTimeline;
@@ -140,8 +139,8 @@ public final class StoryBuilder {
                 .all(ConsensusClaim.Decision.class)
                 .forEach(one -> goBackFrom(one.noted()));
         decisions().rule().ifPresent(this::add);
- addDisturbedCauses();
- addFaults(sinceNanos, untilNanos);
+        addDisturbedCauses();
+        addFaults(sinceNanos, untilNanos);
         List<Claim> all = new ArrayList<>(steps);
         all.removeIf(decisions()::covers);
         all.removeAll(MinorFaults.of(new Claims(all)));

@@ -1,13 +1,12 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.evidence.NodeFacts;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -134,12 +133,6 @@ public final class BallotSteps {
                 .map(Map.Entry::getKey)
                 .orElse(ballot(decision));
         List<NodeId> acceptors = List.copyOf(byBallot.getOrDefault(best, new TreeSet<>()));
-        return new Quorum(
-                decision.atNanos(),
-                decision,
-                
-                best,
-                acceptors,
-                facts.nodes());
+        return new Quorum(decision.atNanos(), decision, best, acceptors, facts.nodes());
     }
 }

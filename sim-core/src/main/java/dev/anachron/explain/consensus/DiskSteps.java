@@ -1,37 +1,34 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-
-import dev.anachron.trace.ClusterTimeline;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultDescription;
-import dev.anachron.trace.FaultType;
-import java.util.List;
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.Span;
-
+import dev.anachron.explain.ConsensusClaim.Forgot;
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.evidence.NodeFacts;
-
-import dev.anachron.base.DescriptionSearch;
-import dev.anachron.explain.ConsensusClaim.Forgot;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
-
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out whether a node had saved what it acknowledged and then lost in a crash. */
 public record DiskSteps(NodeFacts facts) {
     /** Empty if the node had not acknowledged it, if the trace records no saves, or if its records do not show what they contain. */
     Optional<Forgot> forgot(Noted stored, long crashNanos) {
         Trace trace = facts.part().trace();
-        if (!isAcknowledged(stored, crashNanos) || trace.of(Saved.class).findFirst().isEmpty()) {
+        if (!isAcknowledged(stored, crashNanos)
+                || trace.of(Saved.class).findFirst().isEmpty()) {
             return Optional.empty();
         }
         long sinceNanos = facts.trigger(stored).map(Delivered::atNanos).orElse(stored.atNanos());
@@ -44,7 +41,12 @@ public record DiskSteps(NodeFacts facts) {
                 boolean own = saved.node().equals(stored.node()) && saved.atNanos() >= sinceNanos;
                 boolean has = has(saved, stored);
                 if (own && has) {
-                    return Optional.of(new Forgot(stored.atNanos(), stored, true, crashNanos, fault(stored.node(), crashNanos)));
+                    return Optional.of(new Forgot(
+                            stored.atNanos(),
+                            stored,
+                            true,
+                            crashNanos,
+                            fault(stored.node(), crashNanos)));
                 }
                 savedAny |= own;
                 recognised |= has;
@@ -58,16 +60,22 @@ public record DiskSteps(NodeFacts facts) {
     /** Only a power cut or a faulty disk loses saved data, so a single such fault is the one. */
     private @Nullable FaultChanged fault(NodeId node, long crashNanos) {
         ClusterTimeline timeline = facts.part().timeline();
-        List<FaultChanged> suspects = timeline.crashes(node, crashNanos).limit(1)
-                .flatMap(crash -> timeline.faults().stream().map(Span::began).filter(strike -> mayLoseData(strike, crash)))
+        List<FaultChanged> suspects = timeline.crashes(node, crashNanos)
+                .limit(1)
+                .flatMap(crash -> timeline.faults().stream()
+                        .map(Span::began)
+                        .filter(strike -> mayLoseData(strike, crash)))
                 .toList();
         return suspects.size() == 1 ? suspects.get(0) : null;
     }
 
     private static boolean mayLoseData(FaultChanged strike, Span<ProcessChanged> crash) {
         FaultDescription fault = strike.description();
-        return (fault.type() == FaultType.DISK || (fault.type() == FaultType.POWER_CUT && strike.atNanos() >= crash.fromNanos()))
-                && strike.atNanos() <= crash.toNanos() && fault.parties().contains(crash.began().node());
+        return (fault.type() == FaultType.DISK
+                        || (fault.type() == FaultType.POWER_CUT
+                                && strike.atNanos() >= crash.fromNanos()))
+                && strike.atNanos() <= crash.toNanos()
+                && fault.parties().contains(crash.began().node());
     }
 
     private static boolean has(Saved saved, Noted stored) {

@@ -1,14 +1,12 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.explain.ConsensusClaim;
-
-import dev.anachron.explain.evidence.EntryPresence;
-import dev.anachron.explain.evidence.NodeFacts;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.evidence.EntryPresence;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.ReplicaState;
@@ -105,8 +103,15 @@ final class EntryHistory implements ClusterTimeline.Observer {
                 && state.leads()
                 && top != null
                 && top.entry().epoch() < state.term();
-        return new Committed(noted.atNanos(), noted, entry, state.term(), old, holders(), facts.nodes(),
- facts.members(noted).map(ConsensusClaim.Members::members).orElse(List.of()));
+        return new Committed(
+                noted.atNanos(),
+                noted,
+                entry,
+                state.term(),
+                old,
+                holders(),
+                facts.nodes(),
+                facts.members(noted).map(ConsensusClaim.Members::members).orElse(List.of()));
     }
 
     @Override

@@ -1,17 +1,13 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.evidence.NodeFacts;
-import dev.anachron.explain.Step;
-
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.ConsensusClaim.Committed;
 import dev.anachron.explain.ConsensusClaim.Elected;
 import dev.anachron.explain.ConsensusClaim.Kept;
@@ -20,6 +16,9 @@ import dev.anachron.explain.ConsensusClaim.OutOfOrder;
 import dev.anachron.explain.ConsensusClaim.Removed;
 import dev.anachron.explain.ConsensusClaim.Restored;
 import dev.anachron.explain.ConsensusClaim.Unready;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.RoleSpan;
@@ -45,7 +44,8 @@ public record LogSteps(NodeFacts facts) {
         EntryHistory history = new EntryHistory(entry, facts.part(), untilNanos);
         List<Claim> steps = new ArrayList<>();
         Optional<Noted> successor = history.successor();
-        Optional<Claim> loss = wrongLoss(entry, history, successor).or(() -> lostNamesake(entry, untilNanos));
+        Optional<Claim> loss =
+                wrongLoss(entry, history, successor).or(() -> lostNamesake(entry, untilNanos));
         if (loss.isPresent() && holdersTold) {
             return List.of(loss.get());
         }
@@ -104,7 +104,8 @@ public record LogSteps(NodeFacts facts) {
     /** A leader that has lost an entry gives its number to another one, which followers take for the same. */
     private Optional<Claim> lostNamesake(Fact.Append entry, long untilNanos) {
         return facts.upTo(untilNanos)
-                .filter(noted -> noted.fact() instanceof Fact.Append other && other.entry().equals(entry.entry()))
+                .filter(noted -> noted.fact() instanceof Fact.Append other
+                        && other.entry().equals(entry.entry()))
                 .findFirst()
                 .filter(first -> !first.fact().equals(entry))
                 .flatMap(first -> lastingLoss(first.node(), Contents.entry(first), untilNanos));
@@ -113,7 +114,8 @@ public record LogSteps(NodeFacts facts) {
     /** Why a node that stays behind no longer has the entry that others executed at an index. */
     Optional<Claim> ofLag(NodeId node, long index, long untilNanos) {
         return facts.upTo(untilNanos)
-                .filter(noted -> noted.fact() instanceof Fact.Apply apply && apply.entry().position() == index)
+                .filter(noted -> noted.fact() instanceof Fact.Apply apply
+                        && apply.entry().position() == index)
                 .findFirst()
                 .flatMap(noted -> lastingLoss(node, Contents.entry(noted), untilNanos));
     }
@@ -121,7 +123,8 @@ public record LogSteps(NodeFacts facts) {
     private Optional<Claim> lastingLoss(NodeId node, Fact.Append entry, long untilNanos) {
         EntryHistory history = new EntryHistory(entry, facts.part(), untilNanos);
         return history.losses.stream()
-                .filter(loss -> loss.stored().node().equals(node) && !history.holders().contains(node))
+                .filter(loss ->
+                        loss.stored().node().equals(node) && !history.holders().contains(node))
                 .reduce((one, later) -> later)
                 .flatMap(loss -> claim(entry, loss));
     }

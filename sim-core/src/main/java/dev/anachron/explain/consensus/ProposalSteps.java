@@ -1,16 +1,15 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.evidence.NodeFacts;
-
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim.BrokePromise;
 import dev.anachron.explain.ConsensusClaim.Proposed;
 import dev.anachron.explain.ConsensusClaim.Reported;
 import dev.anachron.explain.ConsensusClaim.SameBallot;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;

@@ -1,21 +1,19 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.evidence.NodeFacts;
-import dev.anachron.explain.Step;
-
-import dev.anachron.trace.Trace;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim.Elected;
 import dev.anachron.explain.ConsensusClaim.Members;
 import dev.anachron.explain.ConsensusClaim.Miscounted;
 import dev.anachron.explain.ConsensusClaim.PassedOver;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;

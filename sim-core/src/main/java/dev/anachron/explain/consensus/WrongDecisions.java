@@ -1,24 +1,13 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.trace.Reason;
-
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.MemberList;
-import java.util.stream.Stream;
-
-import dev.anachron.explain.NodeClaim;
-
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.NodeFacts;
-import dev.anachron.explain.Step;
-
-import dev.anachron.base.Command;
-import dev.anachron.base.Described;
-import dev.anachron.base.SimTime;
-import dev.anachron.base.Version;
 import dev.anachron.explain.ConsensusClaim.Committed;
 import dev.anachron.explain.ConsensusClaim.Decision;
 import dev.anachron.explain.ConsensusClaim.Elected;
@@ -28,16 +17,23 @@ import dev.anachron.explain.ConsensusClaim.Quorum;
 import dev.anachron.explain.ConsensusClaim.Removed;
 import dev.anachron.explain.ConsensusClaim.Unready;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Events;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Adds the decision of a consensus protocol to a story that tells only the damage: a lost write or a wrong answer. */
 public record WrongDecisions(NodeFacts facts, Claims story) {
@@ -71,30 +67,42 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                         .filter(answer -> story.has(Copy.Made.class))
                         .flatMap(this::ofAnswer))
                 .or(() -> story.first(NodeClaim.Lagging.class)
-                        .flatMap(lag -> new LogSteps(facts).ofLag(lag.node(), lag.entry(), untilNanos)))
+                        .flatMap(lag ->
+                                new LogSteps(facts).ofLag(lag.node(), lag.entry(), untilNanos)))
                 .stream()
                 .toList();
     }
 
     /** The rule that a node gave for a decision of the story, or else for a change of members before an election. */
     public Optional<Claim> rule() {
-        List<Reason> rules = facts.part().trace().reasons().stream().filter(one -> one.kind() == Reason.Kind.ACTS).toList();
+        List<Reason> rules = facts.part().trace().reasons().stream()
+                .filter(one -> one.kind() == Reason.Kind.ACTS)
+                .toList();
         if (rules.isEmpty() || story.has(Copy.Rule.class)) {
             return Optional.empty();
         }
-        List<Noted> decisions = story.all(Decision.class).filter(one -> one instanceof Elected || one instanceof Quorum).map(Decision::noted).toList();
+        List<Noted> decisions = story.all(Decision.class)
+                .filter(one -> one instanceof Elected || one instanceof Quorum)
+                .map(Decision::noted)
+                .toList();
         List<Noted> changes = story.last(Elected.class).stream()
                 .flatMap(elected -> facts.upTo(elected.noted()))
-                .filter(noted -> noted.fact() instanceof Fact.Append append && append.content() instanceof MemberList)
+                .filter(noted -> noted.fact() instanceof Fact.Append append
+                        && append.content() instanceof MemberList)
                 .toList();
-        // Of two leaders, the later one is the intruder; of two values, the earlier one was not safe.
-        return behind(decisions, rules).reduce((one, later) -> story.has(Elected.class) ? later : one)
+        // Of two leaders, the later one is the intruder; of two values, the earlier one was not
+        // safe.
+        return behind(decisions, rules)
+                .reduce((one, later) -> story.has(Elected.class) ? later : one)
                 .or(() -> behind(changes, rules).reduce((one, later) -> later))
                 .map(rule -> new Copy.Rule(rule.atNanos(), rule));
     }
 
     private static Stream<Reason> behind(List<Noted> some, List<Reason> rules) {
-        return rules.stream().filter(rule -> some.stream().anyMatch(noted -> noted.cause() == rule.cause() && noted.node().equals(rule.node())));
+        return rules.stream()
+                .filter(rule -> some.stream()
+                        .anyMatch(noted ->
+                                noted.cause() == rule.cause() && noted.node().equals(rule.node())));
     }
 
     private List<Claim> ofEntry(Fact.Append entry, long untilNanos, boolean lost) {
@@ -158,8 +166,10 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                                     one.noted().equals(noted) && !(one instanceof Miscounted))
                     || (noted.fact() instanceof Fact.Voted
                             && !story.has(VotedTwice.class)
-                            && story.all(Elected.class).anyMatch(one -> one.voters().contains(noted.node())
-                                    && NodeFacts.epoch(one.noted()) == NodeFacts.epoch(noted)));
+                            && story.all(Elected.class)
+                                    .anyMatch(one -> one.voters().contains(noted.node())
+                                            && NodeFacts.epoch(one.noted())
+                                                    == NodeFacts.epoch(noted)));
         } else if (step instanceof Copy.Gone gone) {
             return (gone.event() instanceof Noted
                             && (story.has(Proposed.class)
@@ -181,7 +191,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
             return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
         }
         return step instanceof Step.Outdated
- ?  story.has(Miscounted.class) || story.has(Quorum.class)
+                ? story.has(Miscounted.class) || story.has(Quorum.class)
                 : step instanceof Copy.InPlace && story.has(Quorum.class);
     }
 }

@@ -1,25 +1,22 @@
 package dev.anachron.explain.coordination;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.CoordinationClaim;
-
-import java.util.NavigableMap;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.coordination.Wakings;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Znodes;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 

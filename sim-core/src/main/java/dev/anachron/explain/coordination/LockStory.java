@@ -1,20 +1,18 @@
 package dev.anachron.explain.coordination;
 
-import dev.anachron.explain.copy.NodeRules;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.Holds;
 import dev.anachron.check.lock.Holds.Hold;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.NodeRules;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;

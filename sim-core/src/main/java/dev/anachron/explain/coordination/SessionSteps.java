@@ -1,12 +1,11 @@
 package dev.anachron.explain.coordination;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.coordination.Wakings;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 

@@ -1,12 +1,11 @@
 package dev.anachron.explain.coordination;
 
+import dev.anachron.check.coordination.SessionLifetime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.check.coordination.SessionLifetime;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.trace.CausalGraph;

@@ -1,15 +1,14 @@
 package dev.anachron.explain.coordination;
 
+import dev.anachron.base.ZnodeRequest;
+import dev.anachron.check.coordination.Wakings;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.ZnodeRequest;
-import dev.anachron.check.coordination.Wakings;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;

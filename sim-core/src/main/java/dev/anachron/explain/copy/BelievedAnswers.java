@@ -1,11 +1,10 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.Tally;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;

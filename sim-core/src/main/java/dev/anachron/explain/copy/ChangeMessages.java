@@ -1,20 +1,16 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
-
-import java.util.LinkedHashSet;
-
-import dev.anachron.explain.Change;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.builder.MessageEnds;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.Tally;
-import dev.anachron.explain.evidence.VersionPresence;
-
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -23,6 +19,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +71,8 @@ record ChangeMessages(
                 Reason reason = reasons.get(((Delivered) event).number());
                 if (reason != null && reason.party().equals(handled.from())) {
                     refusals.add(reason, handled.message().type());
-                } else if (!hasLog && ignoredToo
+                } else if (!hasLog
+                        && ignoredToo
                         && !copies.gains.containsKey(handled.to())
                         && names(handled)) {
                     carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
@@ -85,8 +83,10 @@ record ChangeMessages(
                     && isNode(sent.from())
                     && isNode(sent.to())) {
                 boolean wanted = lacking.contains(sent.to());
-                List<Object> link = List.of(sent.from(), sent.to(), sent.message().type());
-                boolean carries = gaining.contains(sent.cause()) || names(sent) || sendingLog.contains(link);
+                List<Object> link =
+                        List.of(sent.from(), sent.to(), sent.message().type());
+                boolean carries =
+                        gaining.contains(sent.cause()) || names(sent) || sendingLog.contains(link);
                 if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
                     follow(sent, addressed, carriers);
                 }
@@ -98,16 +98,19 @@ record ChangeMessages(
             }
         }
         List<Path> ends = Stream.<Path>concat(
-                        carriers.ends().stream().filter(some -> !Collections.disjoint(some.to(), lacking)),
+                        carriers.ends().stream()
+                                .filter(some -> !Collections.disjoint(some.to(), lacking)),
                         refusals.refusals().stream())
                 .limit(ENDS_AT_MOST)
                 .toList();
-        boolean byFault = ends.stream().anyMatch(end -> end instanceof Path.Messages some && carriers.isNeeded(some));
+        boolean byFault = ends.stream()
+                .anyMatch(end -> end instanceof Path.Messages some && carriers.isNeeded(some));
         ends.stream()
-                .filter(end -> !(byFault && end instanceof Path.Messages some && some.end() == Path.End.IGNORED))
+                .filter(end -> !(byFault
+                        && end instanceof Path.Messages some
+                        && some.end() == Path.End.IGNORED))
                 .forEach(story::add);
-        if (!lacking.isEmpty()
-                && !byFault) {
+        if (!lacking.isEmpty() && !byFault) {
             others.ends().stream()
                     .filter(some -> story.causes.known() && others.isNeeded(some))
                     .min(Comparator.comparing((Path.Messages some) ->
@@ -120,7 +123,10 @@ record ChangeMessages(
     private void follow(Sent sent, Set<NodeId> addressed, MessageEnds carriers) {
         Noted made = copies.presence().made();
         Command command = change.command();
-        boolean brings = (names(sent) && (command == null || DescriptionSearch.saysKey(sent.message(), command.key()))) || (made != null && made.cause() == sent.cause());
+        boolean brings = (names(sent)
+                        && (command == null
+                                || DescriptionSearch.saysKey(sent.message(), command.key())))
+                || (made != null && made.cause() == sent.cause());
         if (brings && addressed.add(sent.to())) {
             carriers.follow(sent);
         } else {
@@ -136,8 +142,11 @@ record ChangeMessages(
                 break;
             }
             news.take(event);
-            if (event instanceof Sent sent && sent.from().equals(commit.node()) && sent.to().equals(node)
-                    && sent.atNanos() >= commit.atNanos() && sent.atNanos() <= neededNanos) {
+            if (event instanceof Sent sent
+                    && sent.from().equals(commit.node())
+                    && sent.to().equals(node)
+                    && sent.atNanos() >= commit.atNanos()
+                    && sent.atNanos() <= neededNanos) {
                 news.follow(sent);
             }
         }

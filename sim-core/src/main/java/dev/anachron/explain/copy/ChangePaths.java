@@ -1,22 +1,20 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Claims;
-
-import dev.anachron.explain.Change;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.EntryPresence;
-import dev.anachron.explain.builder.FactStory;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.Tally;
-import dev.anachron.explain.evidence.VersionPresence;
-import dev.anachron.explain.consensus.VoteSteps;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.builder.FactStory;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.consensus.VoteSteps;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.EntryPresence;
+import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
@@ -93,7 +91,8 @@ final class ChangePaths {
         if (told != null && told.returnedNanos() <= untilNanos) {
             NodeRules rules = new NodeRules(story);
             rules.tellLoweredGuarantee(told);
-            if (!explained || copies.losses.values().stream().anyMatch(Copy.Gone.class::isInstance)) {
+            if (!explained
+                    || copies.losses.values().stream().anyMatch(Copy.Gone.class::isInstance)) {
                 rules.of(told).ifPresent(rules::tell);
             }
         }
@@ -188,7 +187,8 @@ final class ChangePaths {
         });
         together.values().forEach(story::add);
         if (copies.presence() instanceof VersionPresence) {
-            new Claims(List.copyOf(together.values())).all(Copy.Gone.class)
+            new Claims(List.copyOf(together.values()))
+                    .all(Copy.Gone.class)
                     .forEach(gone -> PowerLosses.tell(gone, copies, story));
         }
         together.values().stream()

@@ -1,17 +1,17 @@
 package dev.anachron.explain.copy;
 
-import java.util.BitSet;
-import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
 import java.util.Optional;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out of which changes a node can have heard, from chains of messages alone. */
 final class ChangeSpread {
@@ -53,7 +53,9 @@ final class ChangeSpread {
             own.set(invoked.operation(), followed.get(invoked.operation()));
             ofClients.put(invoked.client(), own);
         } else if (event instanceof Sent sent) {
-            underWay.put(sent.id(), ofClients.getOrDefault(sent.from(), ofNodes.getOrDefault(sent.from(), NONE)));
+            underWay.put(
+                    sent.id(),
+                    ofClients.getOrDefault(sent.from(), ofNodes.getOrDefault(sent.from(), NONE)));
         } else if (event instanceof TraceEvent.Dropped dropped) {
             underWay.remove(dropped.id());
         } else if (event instanceof Delivered got && underWay.containsKey(got.id())) {
@@ -68,7 +70,8 @@ final class ChangeSpread {
             return;
         }
         BitSet held = without(own, its);
-        if (!held.isEmpty() && part.shard().nodes().containsAll(List.of(message.from(), message.to()))) {
+        if (!held.isEmpty()
+                && part.shard().nodes().containsAll(List.of(message.from(), message.to()))) {
             meeting = new Meeting(message, first(brought), first(held));
         }
         brought.or(own);

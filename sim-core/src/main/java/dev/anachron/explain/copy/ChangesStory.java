@@ -1,16 +1,15 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.evidence.VersionPresence;
-
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.order.WriteOrder;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -56,8 +55,11 @@ public final class ChangesStory {
     public static List<Claim> ofDoubleClaim(List<Operation> blamed, StoryBuilder story) {
         List<Operation> looks = blamed.stream().filter(Operation::isRead).toList();
         List<Operation> writes = blamed.stream().filter(one -> !one.isRead()).toList();
-        if (looks.isEmpty() || writes.size() != 2
-                || looks.stream().anyMatch(look -> writes.stream().anyMatch(write -> write.precedes(look)))) {
+        if (looks.isEmpty()
+                || writes.size() != 2
+                || looks.stream()
+                        .anyMatch(
+                                look -> writes.stream().anyMatch(write -> write.precedes(look)))) {
             return List.of();
         }
         Operation look = looks.get(looks.size() - 1);
@@ -67,7 +69,9 @@ public final class ChangesStory {
         }
         blamed.forEach(one -> story.add(RetryStory.result(one)));
         long endNanos = story.latestNanos(0);
-        return story.end(looks.get(0).invokedNanos(), endNanos,
+        return story.end(
+                looks.get(0).invokedNanos(),
+                endNanos,
                 new Conclusion.BothTook(endNanos, writes.get(own), look, writes.get(1 - own)));
     }
 

@@ -1,12 +1,11 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.Version;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
@@ -35,7 +34,9 @@ public final class DivergenceStory {
                 .orElse(0);
         long endNanos = Math.max(one.returnedNanos(), other.returnedNanos());
         Conclusion diverged = new Conclusion.Diverged(
-                endNanos, /* operation= */ other, /* other= */ one,
+                endNanos,
+                /* operation= */ other,
+                /* other= */ one,
                 Math.min(one.invokedNanos(), other.invokedNanos()) - changedNanos);
         Optional<Copy.KeptLast> here = keptLast(one, other.version(), story.trace());
         Optional<Copy.KeptLast> there = keptLast(other, one.version(), story.trace());
@@ -50,8 +51,13 @@ public final class DivergenceStory {
         Operation wrong =
                 MissedChange.of(one, List.of(one), story.part).change() != null ? one : other;
         UnnotedLosses unnoted = new UnnotedLosses(story);
-        if (unnoted.applies() && unnoted.tellMerge(one.command().key(), changedNanos, endNanos,
-                reason -> reason.node().equals(one.servedBy()) || reason.node().equals(other.servedBy()))) {
+        if (unnoted.applies()
+                && unnoted.tellMerge(
+                        one.command().key(),
+                        changedNanos,
+                        endNanos,
+                        reason -> reason.node().equals(one.servedBy())
+                                || reason.node().equals(other.servedBy()))) {
             Stream.of(seen(one), seen(other)).forEach(story::add);
             return story.end(changedNanos, endNanos, diverged);
         }

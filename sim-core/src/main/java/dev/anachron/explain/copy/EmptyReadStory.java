@@ -1,11 +1,10 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.Command;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.Command;
 import dev.anachron.history.Operation;
 
 import java.util.Comparator;

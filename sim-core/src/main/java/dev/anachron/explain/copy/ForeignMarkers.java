@@ -1,11 +1,10 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
-
 import dev.anachron.base.Shards;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Step;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent.Sent;

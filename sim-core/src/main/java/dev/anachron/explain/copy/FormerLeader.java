@@ -1,12 +1,11 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.DescriptionSearch;
-import dev.anachron.base.NodeId;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;

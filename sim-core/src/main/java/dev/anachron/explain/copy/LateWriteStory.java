@@ -1,15 +1,14 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.SimTime;
+import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -23,7 +22,8 @@ public final class LateWriteStory {
 
     private LateWriteStory() {}
 
-    public static List<Claim> of(Operation write, Operation missed, Operation found, StoryBuilder story) {
+    public static List<Claim> of(
+            Operation write, Operation missed, Operation found, StoryBuilder story) {
         story.add(new Step.Asked(write.invokedNanos(), write, null));
         story.add(new Copy.GaveUp(write.returnedNanos(), write));
         Change change = new Change(found.version(), write.command(), null);

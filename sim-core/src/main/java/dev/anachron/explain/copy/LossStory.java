@@ -1,26 +1,23 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Step;
-
 import dev.anachron.base.Command;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.Span;
-
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.EntryPresence;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.EntryPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.List;
 
@@ -32,18 +29,25 @@ public final class LossStory {
         ChangePaths paths = new ChangePaths(story, change, SimTime.NEVER);
         Operation told = change.operation();
         UnnotedLosses unnoted = new UnnotedLosses(story);
-        // A sum does not show which addition it lacks, so the story is about the first merge that lost one.
-        boolean merged = told != null && told.command() instanceof Command.Add && unnoted.applies()
+        // A sum does not show which addition it lacks, so the story is about the first merge that
+        // lost one.
+        boolean merged = told != null
+                && told.command() instanceof Command.Add
+                && unnoted.applies()
                 && unnoted.tellMergedAdditions(told.command().key(), SimTime.NEVER);
         if (!merged) {
             follow(change, paths, story);
         }
         FinalState state = story.trace().aftermath().finalState();
-        Value remaining = state == null || told == null ? null : state.values(told.command().key()).get(0);
+        Value remaining = state == null || told == null
+                ? null
+                : state.values(told.command().key()).get(0);
         long atNanos = story.latestNanos(told == null ? 0 : told.returnedNanos());
         List<NodeId> left = remaining == null ? paths.copies.keepers() : List.of();
         left.forEach(node -> tellDown(node, atNanos, story));
-        return story.end(paths.madeNanos(0), Math.max(atNanos, story.enoughNanos()),
+        return story.end(
+                paths.madeNanos(0),
+                Math.max(atNanos, story.enoughNanos()),
                 new Conclusion.Lost(atNanos, change, left, remaining));
     }
 
@@ -52,7 +56,8 @@ public final class LossStory {
         Span<ProcessChanged> stop = story.timeline().stop(node, atNanos);
         FaultChanged strike = stop == null ? null : story.strike(stop.began().fault());
         if (stop != null && stop.ended() == null && strike != null && !story.causes.needs(strike)) {
-            story.add(new Step.Processes(stop.fromNanos(), stop.began().change(), List.of(node), strike.fault()));
+            story.add(new Step.Processes(
+                    stop.fromNanos(), stop.began().change(), List.of(node), strike.fault()));
         }
     }
 

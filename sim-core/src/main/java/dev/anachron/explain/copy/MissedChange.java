@@ -1,8 +1,5 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Conclusion;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -13,6 +10,8 @@ import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.LinkedHashSet;
@@ -28,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param change null if there is none
  * @param item the item of a long answer that matters
  */
-public record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion conclusion) {
+public record MissedChange(
+        @Nullable Change change, @Nullable Value item, Conclusion conclusion) {
     /**
      * Prefers a change that the verdict names, then one that an earlier read had shown, then any that was committed.
      *
@@ -222,7 +222,6 @@ public record MissedChange(@Nullable Change change, @Nullable Value item, Conclu
         return read.isRead()
                 && !read.value().equals(Value.NIL)
                 && !(read.value() instanceof Value.Siblings)
-                
                 && changes.stream()
                         .allMatch(change -> change instanceof Command.Write write
                                 && !write.value().equals(read.value()));

@@ -1,25 +1,28 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.trace.FaultType;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.Optional;
 import java.util.function.Predicate;
-import dev.anachron.trace.Span;
-import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.trace.Reason;
 
 /** Tells by which rules and clocks nodes acted. */
 public record NodeRules(StoryBuilder story) {
 
     /** The rule by which the node of an operation served it. */
     Optional<Reason> of(Operation operation) {
-        return last(operation.returnedNanos(), rule -> rule.atNanos() >= operation.invokedNanos()
-                && rule.node().equals(operation.servedBy()) && rule.party().equals(operation.client()));
+        return last(
+                operation.returnedNanos(),
+                rule -> rule.atNanos() >= operation.invokedNanos()
+                        && rule.node().equals(operation.servedBy())
+                        && rule.party().equals(operation.client()));
     }
 
     void tell(Reason rule) {
@@ -38,7 +41,9 @@ public record NodeRules(StoryBuilder story) {
                 .filter(nanos -> nanos < election.atNanos())
                 .max()
                 .orElse(0);
-        last(election.atNanos(), rule -> rule.atNanos() > sinceNanos && rule.party().equals(election.node()))
+        last(
+                        election.atNanos(),
+                        rule -> rule.atNanos() > sinceNanos && rule.party().equals(election.node()))
                 .ifPresent(this::tell);
     }
 
@@ -62,9 +67,12 @@ public record NodeRules(StoryBuilder story) {
     /** A lease or a bound on staleness is only as good as the clock that measures it. */
     public void tellClock(NodeId node, long atNanos) {
         long errorNanos = Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
-        boolean needed = story.causes.ways().stream().anyMatch(way -> way.clocks().contains(node))
-                || (story.causes.known() && story.strikes(0, atNanos).stream()
-                        .anyMatch(strike -> strike.began().description().type() == FaultType.CLOCK));
+        boolean needed = story.causes.ways().stream()
+                        .anyMatch(way -> way.clocks().contains(node))
+                || (story.causes.known()
+                        && story.strikes(0, atNanos).stream()
+                                .anyMatch(strike ->
+                                        strike.began().description().type() == FaultType.CLOCK));
         if (needed && errorNanos != 0) {
             story.add(new Copy.ClockError(atNanos, node, errorNanos));
         }

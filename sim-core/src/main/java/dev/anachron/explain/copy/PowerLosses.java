@@ -1,22 +1,21 @@
 package dev.anachron.explain.copy;
 
-import java.util.ArrayList;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultType;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.Span;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-
-import dev.anachron.explain.Copy;
+import org.jspecify.annotations.Nullable;
 
 /** Tells of versions that nodes had written, but not flushed, when the power failed. */
 final class PowerLosses {
@@ -30,13 +29,19 @@ final class PowerLosses {
         }
         Map<Long, List<NodeId>> byMoment = new TreeMap<>();
         copies.gains.values().stream()
-                .filter(gain -> gone.nodes().contains(gain.node()) && copies.got(gain.node()) && isSaved(gain, story.trace()))
-                .forEach(gain -> story.timeline().crashes(gain.node(), gain.atNanos())
+                .filter(gain -> gone.nodes().contains(gain.node())
+                        && copies.got(gain.node())
+                        && isSaved(gain, story.trace()))
+                .forEach(gain -> story.timeline()
+                        .crashes(gain.node(), gain.atNanos())
                         .findFirst()
                         .map(Span::began)
                         .filter(crash -> isPowerCut(story.strike(crash.fault())))
-                        .ifPresent(crash -> byMoment.computeIfAbsent(crash.atNanos(), unused -> new ArrayList<>()).add(gain.node())));
-        byMoment.forEach((atNanos, nodes) -> story.add(new Copy.Unflushed(atNanos, gone.change(), nodes)));
+                        .ifPresent(crash -> byMoment.computeIfAbsent(
+                                        crash.atNanos(), unused -> new ArrayList<>())
+                                .add(gain.node())));
+        byMoment.forEach(
+                (atNanos, nodes) -> story.add(new Copy.Unflushed(atNanos, gone.change(), nodes)));
     }
 
     private static boolean isPowerCut(@Nullable FaultChanged strike) {
@@ -46,6 +51,7 @@ final class PowerLosses {
     private static boolean isSaved(Noted gain, Trace trace) {
         return trace.of(TraceEvent.Saved.class)
                 .takeWhile(saved -> saved.atNanos() <= gain.atNanos())
-                .anyMatch(saved -> saved.node().equals(gain.node()) && saved.atNanos() == gain.atNanos());
+                .anyMatch(saved ->
+                        saved.node().equals(gain.node()) && saved.atNanos() == gain.atNanos());
     }
 }

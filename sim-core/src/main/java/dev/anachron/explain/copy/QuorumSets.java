@@ -1,18 +1,17 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.HeldVersion;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.Tally;
-import dev.anachron.explain.evidence.VersionPresence;
-
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.HeldVersion;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 

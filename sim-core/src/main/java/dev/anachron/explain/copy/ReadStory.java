@@ -1,27 +1,23 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.EntryPresence;
-import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.evidence.VersionPresence;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.EntryPresence;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.FaultType;
-import dev.anachron.trace.Reason;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -160,7 +156,8 @@ public final class ReadStory {
     /** Follows the change up to the answer; returns when it was made. */
     private long follow(Change change) {
         long answeredNanos = exchange.answeredNanos();
-        ChangePaths paths = new ChangePaths(story, change, ownVersion().map(own -> own.atNanos() - 1).orElse(answeredNanos));
+        ChangePaths paths = new ChangePaths(
+                story, change, ownVersion().map(own -> own.atNanos() - 1).orElse(answeredNanos));
         Copies copies = paths.copies;
         paths.tellMade();
         List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
@@ -184,7 +181,8 @@ public final class ReadStory {
         return answer.isRead() || !answer.command().answers()
                 ? Optional.empty()
                 : Optional.ofNullable(new VersionPresence(Change.of(answer), story.part).made())
-                        .filter(own -> own.node().equals(server) && own.atNanos() > answer.invokedNanos());
+                        .filter(own ->
+                                own.node().equals(server) && own.atNanos() > answer.invokedNanos());
     }
 
     /** Tells why a node with a log answered without an entry; returns it if its log lacked the entry. */
@@ -262,7 +260,8 @@ public final class ReadStory {
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
                 && story.part.shard().nodes().contains(server)) {
-            story.add(new Copy.Lacked(ownVersion().map(Noted::atNanos).orElse(answeredNanos), change, server));
+            story.add(new Copy.Lacked(
+                    ownVersion().map(Noted::atNanos).orElse(answeredNanos), change, server));
         }
         new QuorumSets(story, change).tellHeard(answer, exchange);
         Noted made = versions.made();
@@ -281,8 +280,6 @@ public final class ReadStory {
         }
         return last;
     }
-
-
 
     /** An answer that missed nothing may show siblings, or the result of a wrong merge. */
     private void tellWithoutChange(List<Operation> blamed) {

@@ -1,14 +1,13 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
-import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.NodeId;
 import dev.anachron.explain.copy.Executions.Attempts;
 import dev.anachron.explain.copy.Executions.Execution;
 import dev.anachron.history.History;
@@ -86,7 +85,10 @@ final class RetryStory {
                 second.event().atNanos(), operation, second.node(), second.version(), true));
         story.goBackFrom(second.event());
         List<Operation> others = blamed.stream()
-                .filter(one -> one.ok() && !one.equals(operation) && !one.equals(answer) && !answer.precedes(one))
+                .filter(one -> one.ok()
+                        && !one.equals(operation)
+                        && !one.equals(answer)
+                        && !answer.precedes(one))
                 .toList();
         StoryBuilder.last(others, 2).forEach(one -> story.add(result(one)));
         story.add(result(answer));

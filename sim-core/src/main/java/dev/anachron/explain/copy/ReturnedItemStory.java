@@ -1,17 +1,16 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;

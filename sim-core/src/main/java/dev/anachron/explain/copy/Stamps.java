@@ -1,14 +1,13 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.Stamp;
-
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.explain.Stamp;
+import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;

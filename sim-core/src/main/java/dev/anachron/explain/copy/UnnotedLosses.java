@@ -1,17 +1,13 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-
-import dev.anachron.explain.evidence.Exchange;
-
 import dev.anachron.base.Command;
-
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.Change;
 import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.NodeId;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Events;
@@ -106,21 +102,26 @@ record UnnotedLosses(StoryBuilder story) {
 
     /** A merge of counts loses something only if each has an addition that the other lacks; returns whether it told one. */
     boolean tellMergedAdditions(String key, long untilNanos) {
-        ChangeSpread.Meeting meeting = new ChangeSpread(changes(key, untilNanos).toList(), untilNanos, story.part)
-                .firstMeeting().orElse(null);
+        ChangeSpread.Meeting meeting = new ChangeSpread(
+                        changes(key, untilNanos).toList(), untilNanos, story.part)
+                .firstMeeting()
+                .orElse(null);
         if (meeting == null) {
             return false;
         }
-        Optional<Reason> rule = Reasons.between(story.trace(), meeting.message().atNanos(), untilNanos).stream()
-                .filter(reason -> reason.cause() == meeting.message().number()
-                        && reason.kind() == Reason.Kind.REFUSES
-                        && reason.party().equals(meeting.message().from()))
-                .findFirst();
+        Optional<Reason> rule =
+                Reasons.between(story.trace(), meeting.message().atNanos(), untilNanos).stream()
+                        .filter(reason -> reason.cause() == meeting.message().number()
+                                && reason.kind() == Reason.Kind.REFUSES
+                                && reason.party().equals(meeting.message().from()))
+                        .findFirst();
         rule.ifPresent(reason -> {
             story.add(RetryStory.result(meeting.held()));
             story.add(RetryStory.result(meeting.brought()));
             boolean heldLast = meeting.held().id() > meeting.brought().id();
-            tellUnreached(heldLast ? meeting.brought() : meeting.held(), heldLast ? meeting.held() : meeting.brought());
+            tellUnreached(
+                    heldLast ? meeting.brought() : meeting.held(),
+                    heldLast ? meeting.held() : meeting.brought());
             story.add(new Copy.Decided(reason.atNanos(), reason));
         });
         return rule.isPresent();
@@ -130,7 +131,8 @@ record UnnotedLosses(StoryBuilder story) {
     boolean tellUnreached(Operation change, Operation answer) {
         NodeId node = answer.servedBy();
         long atNanos = Exchange.of(answer, story.trace()).answeredNanos();
-        if (node == null || !story.part.shard().nodes().contains(node)
+        if (node == null
+                || !story.part.shard().nodes().contains(node)
                 || new ChangeSpread(List.of(change), atNanos, story.part).reached(node)) {
             return false;
         }

@@ -1,15 +1,14 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Stamp;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.evidence.VersionPresence;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.order.WriteOrder;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Stamp;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Copies;
+import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Noted;

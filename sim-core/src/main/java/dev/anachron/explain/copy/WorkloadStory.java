@@ -1,20 +1,19 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.builder.MessageEnds;
-import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent;

@@ -1,11 +1,10 @@
 package dev.anachron.explain.evidence;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Copy;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.order.WriteOrder;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.ReplicaState;

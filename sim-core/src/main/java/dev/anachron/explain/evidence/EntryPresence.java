@@ -1,10 +1,9 @@
 package dev.anachron.explain.evidence;
 
-import dev.anachron.explain.Change;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.explain.Change;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;

@@ -2,7 +2,6 @@ package dev.anachron.explain.evidence;
 
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Tally;
-
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 

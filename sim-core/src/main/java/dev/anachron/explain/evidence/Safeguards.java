@@ -1,7 +1,6 @@
 package dev.anachron.explain.evidence;
 
 import dev.anachron.explain.Path;
-
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -22,7 +21,8 @@ public final class Safeguards {
                 .map(Reason::why)
                 .collect(Collectors.toCollection(TreeSet::new));
         return run.reasons().stream()
-                .filter(reason -> reason.kind() != Reason.Kind.ACTS && !theirs.contains(reason.why()))
+                .filter(reason ->
+                        reason.kind() != Reason.Kind.ACTS && !theirs.contains(reason.why()))
                 .findFirst()
                 .flatMap(reason -> input(reason, run)
                         .filter(own -> input(reason, other)

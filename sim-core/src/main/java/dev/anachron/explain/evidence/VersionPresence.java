@@ -1,13 +1,12 @@
 package dev.anachron.explain.evidence;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Copy;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.order.WriteOrder;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;

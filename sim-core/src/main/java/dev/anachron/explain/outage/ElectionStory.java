@@ -1,14 +1,13 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.LeaderLost;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.Clocks;

@@ -1,10 +1,9 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.explain.Path;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Path;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.TraceEvent;

@@ -1,13 +1,10 @@
 package dev.anachron.explain.outage;
 
-import java.util.Objects;
-
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
@@ -19,9 +16,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
@@ -66,7 +63,8 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
         // If the others elect a leader, some of these had no vote.
         boolean votes = !story.trace().shards().divided()
                 && story.timeline().leaderships().stream()
-                        .noneMatch(led -> stops.stream().allMatch(stop -> stop.contains(led.fromNanos())))
+                        .noneMatch(led ->
+                                stops.stream().allMatch(stop -> stop.contains(led.fromNanos())))
                 && story.timeline().roles().stream().anyMatch(one -> one.role().stands());
         return stops.isEmpty()
                 ? Optional.empty()
@@ -168,8 +166,7 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
         Map<Object, Long> ranks = new LinkedHashMap<>();
         for (Path.Messages some : links) {
             FaultChanged fault = some.fault();
-            Object key = fault == null ? some.end()
-                    : story.causes.planned().applyAsInt(fault);
+            Object key = fault == null ? some.end() : story.causes.planned().applyAsInt(fault);
             ranks.putIfAbsent(key, rank.applyAsLong(some));
             if (ranks.getOrDefault(key, 0L) == rank.applyAsLong(some)) {
                 byFault.merge(key, some, Obstacles::plusIfAlike);
@@ -209,7 +206,6 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
                 ? some.end() != Path.End.UNDER_WAY && !isShort
                 : traffic.messages.isNeeded(some) && (story.causes.known() || !isShort);
     }
-
 
     public static boolean isCut(Path.Messages some) {
         FaultChanged fault = some.fault();

@@ -1,25 +1,22 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.explain.Step;
-
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultType;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.coordination.SessionSteps;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.Outages;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.Stretch;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.coordination.SessionSteps;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
@@ -75,7 +72,9 @@ public final class OutageStory {
         outage.byLength().stream()
                 .limit(1)
                 .flatMap(longest -> longest.obstacles().stream().skip(1))
-                .filter(one -> one instanceof Path.Repeated || one instanceof Path.Queue || one instanceof Path.More)
+                .filter(one -> one instanceof Path.Repeated
+                        || one instanceof Path.Queue
+                        || one instanceof Path.More)
                 .forEach(story::add);
         List<Claim> claims = new ArrayList<>(story.end(time.fromNanos(), time.toNanos(), null));
         claims.add(outage);
@@ -90,7 +89,8 @@ public final class OutageStory {
             if ((strike == null || strike.description().type() == FaultType.DISK)
                     && Obstacles.isNeeded(stop, story)
                     && 4 * stop.overlapNanos(time.fromNanos(), time.toNanos()) > time.nanos()) {
-                story.add(new Step.Processes(crash.atNanos(), crash.change(), List.of(crash.node()), crash.fault()));
+                story.add(new Step.Processes(
+                        crash.atNanos(), crash.change(), List.of(crash.node()), crash.fault()));
             }
         }
     }
@@ -148,7 +148,8 @@ public final class OutageStory {
             }
             for (Traffic one : traffic) {
                 Sent handled = one.take(event);
-                if (handled != null && paths.isTooLate(handled, one.time.fromNanos(), event.atNanos())) {
+                if (handled != null
+                        && paths.isTooLate(handled, one.time.fromNanos(), event.atNanos())) {
                     one.messages.count(
                             handled, Path.End.GIVEN_UP, TraceEvent.NO_FAULT, event.atNanos());
                 }

@@ -1,12 +1,13 @@
 package dev.anachron.explain.outage;
 
-import java.util.List;
 import dev.anachron.base.NodeId;
-import java.util.Optional;
 import dev.anachron.explain.OutageClaim;
-import java.util.function.Predicate;
-import java.util.Set;
 import dev.anachron.explain.builder.StoryBuilder;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds the sides of a necessary partition from the messages that passed and those that did not. */
 record PartitionSides(StoryBuilder story, Traffic traffic, NodeId client) {
@@ -14,12 +15,13 @@ record PartitionSides(StoryBuilder story, Traffic traffic, NodeId client) {
     Optional<OutageClaim.Sides> find(Set<NodeId> waiting) {
         List<NodeId> nodes = WaitStories.nodes(story.part);
         return around(client, party -> true)
-.filter(sides -> waiting.isEmpty() || !sides.far().containsAll(waiting))
+                .filter(sides -> waiting.isEmpty() || !sides.far().containsAll(waiting))
                 .or(() -> waiting.stream()
                         .findFirst()
                         .flatMap(node -> around(node, nodes::contains))
                         .filter(sides -> !sides.isMajority(sides.near())
-                                && (sides.near().containsAll(waiting) || !sides.isMajority(sides.far()))));
+                                && (sides.near().containsAll(waiting)
+                                        || !sides.isMajority(sides.far()))));
     }
 
     private Optional<OutageClaim.Sides> around(NodeId party, Predicate<NodeId> counts) {
@@ -27,10 +29,15 @@ record PartitionSides(StoryBuilder story, Traffic traffic, NodeId client) {
         List<List<NodeId>> cuts = traffic.messages.byLink().stream()
                 .filter(some -> Obstacles.isCut(some) && traffic.messages.isNeeded(some))
                 .map(some -> List.of(some.by().get(0), some.to().get(0)))
-                .filter(ends -> ends.stream().allMatch(counts) && ends.stream().anyMatch(near::contains))
+                .filter(ends ->
+                        ends.stream().allMatch(counts) && ends.stream().anyMatch(near::contains))
                 .toList();
         Set<NodeId> far = traffic.connected(
-                cuts.stream().flatMap(List::stream).filter(end -> !near.contains(end)).toList(), counts);
+                cuts.stream()
+                        .flatMap(List::stream)
+                        .filter(end -> !near.contains(end))
+                        .toList(),
+                counts);
         List<NodeId> nodes = WaitStories.nodes(story.part);
         List<NodeId> running = nodes.stream().filter(this::runs).toList();
         return Optional.of(new OutageClaim.Sides(
@@ -48,6 +55,7 @@ record PartitionSides(StoryBuilder story, Traffic traffic, NodeId client) {
     }
 
     private boolean runs(NodeId node) {
-        return story.timeline().stoppedNanos(node, traffic.time.fromNanos(), traffic.time.toNanos()) < traffic.time.nanos();
+        return story.timeline().stoppedNanos(node, traffic.time.fromNanos(), traffic.time.toNanos())
+                < traffic.time.nanos();
     }
 }

@@ -1,21 +1,18 @@
 package dev.anachron.explain.outage;
 
 import dev.anachron.base.BinarySearch;
-
-import dev.anachron.spi.RoleKind;
-
-import dev.anachron.explain.Path;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.Tally;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Routed;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.Reason;
@@ -36,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the requests of a client during an outage: which nodes kept them, for what, and which put the client off. */
@@ -97,7 +93,10 @@ final class RequestPaths {
             }
         } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
             boolean leavesClients = role.stands() && role.kind() != RoleKind.PROPOSER;
-            waits.end(atNanos, one -> noted.node().equals(leavesClients ? one.node() : one.party()) && one.cause() != noted.cause());
+            waits.end(
+                    atNanos,
+                    one -> noted.node().equals(leavesClients ? one.node() : one.party())
+                            && one.cause() != noted.cause());
         } else if (event instanceof ProcessChanged changed
                 && changed.change() == ProcessChanged.Change.CRASHED) {
             waits.end(atNanos, one -> one.node().equals(changed.node()));
@@ -139,7 +138,7 @@ final class RequestPaths {
         return sent.to().equals(client)
                 && response(sent) instanceof Response.Done done
                 && firstSentNanos.getOrDefault(done.serial(), 0L) >= sinceNanos
- && givenUpNanos.getOrDefault(done.serial(), SimTime.NEVER) <= atNanos;
+                && givenUpNanos.getOrDefault(done.serial(), SimTime.NEVER) <= atNanos;
     }
 
     /** The answer to the client in a message, also on its way through a router; null if there is none. */
@@ -194,12 +193,12 @@ final class RequestPaths {
                 .toList();
     }
 
-
     /** What the client sent in this time, and last before it. */
     List<Sent> sent(Interval time) {
         int next = BinarySearch.firstIndex(asked, one -> one.atNanos() > time.fromNanos());
         long sinceNanos = next == 0 ? time.fromNanos() : asked.get(next - 1).atNanos();
-        return asked.subList(BinarySearch.firstIndex(asked, one -> one.atNanos() >= sinceNanos),
+        return asked.subList(
+                BinarySearch.firstIndex(asked, one -> one.atNanos() >= sinceNanos),
                 BinarySearch.firstIndex(asked, one -> one.atNanos() >= time.toNanos()));
     }
 

@@ -1,22 +1,17 @@
 package dev.anachron.explain.outage;
 
-import org.jspecify.annotations.Nullable;
-
-import dev.anachron.explain.Claims;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Joins the waits of one stretch with the obstacles of the parties that waited. What others met is left out. */
 final class StretchStory {
@@ -83,8 +79,12 @@ final class StretchStory {
             finder.silence().ifPresent(waits::add);
         }
         return new OutageClaim.Stretch(
-                time.fromNanos(), time.toNanos(), List.copyOf(waits), List.copyOf(obstacles),
-                time.toNanos() == finder.paths().outage.toNanos() && finder.paths().gaveUpAt(time.toNanos()));
+                time.fromNanos(),
+                time.toNanos(),
+                List.copyOf(waits),
+                List.copyOf(obstacles),
+                time.toNanos() == finder.paths().outage.toNanos()
+                        && finder.paths().gaveUpAt(time.toNanos()));
     }
 
     private void addNodes() {
@@ -110,7 +110,9 @@ final class StretchStory {
         if (absent.size() < nodes.size()) {
             finder.asked(absent).ifPresent(waits::add);
         }
-        if (waits.isEmpty() && 2 * absent.size() < nodes.size() && 2 * time.nanos() < finder.paths().outage.nanos()) {
+        if (waits.isEmpty()
+                && 2 * absent.size() < nodes.size()
+                && 2 * time.nanos() < finder.paths().outage.nanos()) {
             obstacles.removeIf(Path.Stopped.class::isInstance);
         }
     }
@@ -122,10 +124,18 @@ final class StretchStory {
                 .filter(sides -> sides.client() == null
                         && sides.isMajority(sides.far())
                         && story.timeline().leaderships().stream()
-                                .noneMatch(led -> sides.far().contains(led.node()) && led.overlapNanos(time.fromNanos(), time.toNanos()) > 0))
+                                .noneMatch(led -> sides.far().contains(led.node())
+                                        && led.overlapNanos(time.fromNanos(), time.toNanos()) > 0))
                 .flatMap(sides -> Stream.<Path>concat(
- found.messages(some -> sides.isBeyond(some) && some.fault() != null ? 0 : -1).stream(),
- finder.paths().refusals(time, sides.far()).stream()).filter(one -> finder.recurs(one) && !obstacles.contains(one)).findFirst())
+                                found
+                                        .messages(
+                                                some -> sides.isBeyond(some) && some.fault() != null
+                                                        ? 0
+                                                        : -1)
+                                        .stream(),
+                                finder.paths().refusals(time, sides.far()).stream())
+                        .filter(one -> finder.recurs(one) && !obstacles.contains(one))
+                        .findFirst())
                 .ifPresent(obstacles::add);
     }
 
@@ -143,7 +153,11 @@ final class StretchStory {
 
     private void addMessages() {
         PartitionSides partition = new PartitionSides(story, found.traffic(), client);
-        Optional<OutageClaim.Sides> sides = partition.find(waiting).or(() -> Optional.of(finder.waitingLeaders()).filter(some -> !some.isEmpty()).flatMap(partition::find));
+        Optional<OutageClaim.Sides> sides = partition
+                .find(waiting)
+                .or(() -> Optional.of(finder.waitingLeaders())
+                        .filter(some -> !some.isEmpty())
+                        .flatMap(partition::find));
         List<NodeId> asked = finder.paths().asked(time);
         List<Path.Messages> all = found.messages(some -> rank(some, asked));
         boolean explained =
@@ -151,7 +165,8 @@ final class StretchStory {
         sides.ifPresent(obstacles::add);
         all.stream()
                 .filter(some -> some.end() == Path.End.GIVEN_UP
- ? finder.recurs(some) : some.fault() != null || some.end() == Path.End.QUEUE_FULL || !explained)
+                        ? finder.recurs(some)
+                        : some.fault() != null || some.end() == Path.End.QUEUE_FULL || !explained)
                 .limit(FAULTS_AT_MOST)
                 .forEach(obstacles::add);
     }
@@ -221,7 +236,9 @@ final class StretchStory {
         if (obstacles.stream()
                 .anyMatch(one ->
                         one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP)) {
-            timeouts.claim(time, List.of(client)).filter(some -> some.count() > 1).ifPresent(obstacles::add);
+            timeouts.claim(time, List.of(client))
+                    .filter(some -> some.count() > 1)
+                    .ifPresent(obstacles::add);
         }
         boolean idle = waits.size() == 1
                 && waits.get(0) instanceof Path.Leaderless
@@ -260,9 +277,11 @@ final class StretchStory {
                 .forEach(obstacles::add);
         if (!leaderless) {
             // How the waits ended, or why the client did not get past a node that does not lead.
-            boolean bypassed = finder.leaders().stream().noneMatch(led -> waiting.contains(led.node()));
+            boolean bypassed =
+                    finder.leaders().stream().noneMatch(led -> waiting.contains(led.node()));
             finder.paths().refusals(time, List.of(client)).stream()
-                    .filter(one -> finder.recurs(one) && (bypassed || waiting.containsAll(one.by())))
+                    .filter(one ->
+                            finder.recurs(one) && (bypassed || waiting.containsAll(one.by())))
                     .limit(1)
                     .filter(one -> !obstacles.contains(one))
                     .forEach(obstacles::add);
@@ -279,7 +298,8 @@ final class StretchStory {
                                     || (one instanceof OutageClaim.Mute mute
                                             && mute.nodes().equals(leader))
                                     || (one instanceof Path.Messages some
-                                            && singlesOut(some.fault(), led.node()) && some.to().equals(leader)));
+                                            && singlesOut(some.fault(), led.node())
+                                            && some.to().equals(leader)));
             if (troubled
                     && time.nanos() >= SimTime.SECOND / 2
                     && led.overlapNanos(time.fromNanos(), time.toNanos()) == time.nanos()) {
@@ -292,6 +312,7 @@ final class StretchStory {
     private boolean singlesOut(@Nullable FaultChanged fault, NodeId leader) {
         return fault != null
                 && (fault.description().type() == FaultType.PARTITION
-                        || (fault.description().parties().contains(leader) && !fault.description().parties().containsAll(nodes)));
+                        || (fault.description().parties().contains(leader)
+                                && !fault.description().parties().containsAll(nodes)));
     }
 }

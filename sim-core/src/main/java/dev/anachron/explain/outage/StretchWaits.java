@@ -1,32 +1,27 @@
 package dev.anachron.explain.outage;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.TreeSet;
-
-import java.util.stream.Stream;
-
-import dev.anachron.trace.TraceEvent.Delivered;
-
 import dev.anachron.base.BinarySearch;
-import dev.anachron.trace.TraceEvent.Sent;
-
-import dev.anachron.explain.Path;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds where the requests of a client were stuck in one stretch of an outage. */
 record StretchWaits(
@@ -70,8 +65,7 @@ record StretchWaits(
                     && runs(one.node())));
         }
         if (waits.isEmpty()) {
-            paths.kept(time, this::isRemembered)
-                    .ifPresent(waits::add);
+            paths.kept(time, this::isRemembered).ifPresent(waits::add);
         }
         return waits;
     }
@@ -98,7 +92,10 @@ record StretchWaits(
 
     /** The leaders that kept the client waiting, even if too briefly to stand for the stretch. */
     Set<NodeId> waitingLeaders() {
-        return paths.waits.lasting(time, one -> one.party().equals(client) && leads(one.node())).stream()
+        return paths
+                .waits
+                .lasting(time, one -> one.party().equals(client) && leads(one.node()))
+                .stream()
                 .flatMap(one -> one.by().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -137,7 +134,9 @@ record StretchWaits(
         List<NodeId> guides = paths.putOff(time).stream()
                 .filter(one -> recurs(one)
                         && one.answer() instanceof Response.Redirect to
-                        && leaders().stream().anyMatch(led -> led.node().equals(to.leader()) && able.contains(led.node())))
+                        && leaders().stream()
+                                .anyMatch(led -> led.node().equals(to.leader())
+                                        && able.contains(led.node())))
                 .flatMap(one -> one.by().stream())
                 .toList();
         return paths.refusals(time, List.of(client)).stream()
@@ -169,8 +168,12 @@ record StretchWaits(
         long toNanos = next == sent.size() ? time.toNanos() : sent.get(next).atNanos();
         return 2 * time.overlapNanos(fromNanos, toNanos) <= time.nanos()
                 ? Optional.empty()
-                : Optional.of(new Path.Silent(fromNanos, toNanos, client,
-                        2 * story.timeline().stoppedNanos(client, fromNanos, toNanos) > toNanos - fromNanos,
+                : Optional.of(new Path.Silent(
+                        fromNanos,
+                        toNanos,
+                        client,
+                        2 * story.timeline().stoppedNanos(client, fromNanos, toNanos)
+                                > toNanos - fromNanos,
                         next == 0 ? null : sent.get(next - 1).to(),
                         paths.gaveUpAt(toNanos)));
     }
@@ -182,7 +185,8 @@ record StretchWaits(
         List<NodeId> asked = all.stream().filter(nodes::contains).toList();
         return asked.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Path.Asked(sent.get(0).atNanos(), time.toNanos(), client, asked, asked.equals(all)));
+                : Optional.of(new Path.Asked(
+                        sent.get(0).atNanos(), time.toNanos(), client, asked, asked.equals(all)));
     }
 
     /** The longest time without a leader, if that is most of the stretch and the protocol needs one. */

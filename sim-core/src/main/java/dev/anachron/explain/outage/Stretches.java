@@ -1,14 +1,12 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.trace.RoleSpan;
-
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Reason;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -49,7 +47,8 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
             // A paused leader keeps its role beside its successor.
             story.timeline().leaderships().stream()
                     .map(RoleSpan::fromNanos)
-                    .filter(nanos -> story.timeline().stops().stream().anyMatch(stop -> stop.contains(nanos)))
+                    .filter(nanos -> story.timeline().stops().stream()
+                            .anyMatch(stop -> stop.contains(nanos)))
                     .forEach(cuts::add);
         }
         addChangesOfReason(cuts);

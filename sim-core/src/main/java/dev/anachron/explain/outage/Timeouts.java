@@ -1,11 +1,10 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.explain.OutageClaim;
-
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
@@ -179,7 +178,9 @@ final class Timeouts {
             if (timeout.answerNanos == 0
                     && question.atNanos() >= timeout.setNanos
                     && tookNanos > timeout.nanos()
- && timeline.stoppedNanos(answer.from(), question.atNanos(), answer.arrivedNanos()) == 0) {
+                    && timeline.stoppedNanos(
+                                    answer.from(), question.atNanos(), answer.arrivedNanos())
+                            == 0) {
                 timeout.answerNanos = tookNanos;
             }
         }
@@ -207,7 +208,8 @@ final class Timeouts {
                 .filter(nanos -> nanos > lengths.get(all.size() - 1))
                 .sorted()
                 .toList();
-        List<NodeId> parties = all.stream().map(one -> one.fired.node()).distinct().sorted().toList();
+        List<NodeId> parties =
+                all.stream().map(one -> one.fired.node()).distinct().sorted().toList();
         // A single time-out was not too short: it is what ended the wait.
         boolean tooShort = all.size() > parties.size() && 3 * answers.size() >= all.size();
         return new OutageClaim.TimedOut(

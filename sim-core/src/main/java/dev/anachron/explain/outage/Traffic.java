@@ -1,14 +1,11 @@
 package dev.anachron.explain.outage;
 
-import java.util.function.Predicate;
-
-import dev.anachron.explain.builder.MessageEnds;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.Tally;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Tally;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -21,6 +18,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of a stretch of time, link by link: which arrived, and where the others ended. */
@@ -89,7 +87,8 @@ final class Traffic {
         while (side.size() > before) {
             before = side.size();
             for (Link link : working) {
-                if ((side.contains(link.from) && counts.test(link.to)) || (side.contains(link.to) && counts.test(link.from))) {
+                if ((side.contains(link.from) && counts.test(link.to))
+                        || (side.contains(link.to) && counts.test(link.from))) {
                     side.add(link.from);
                     side.add(link.to);
                 }

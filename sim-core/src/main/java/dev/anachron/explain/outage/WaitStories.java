@@ -1,25 +1,23 @@
 package dev.anachron.explain.outage;
 
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -64,7 +62,8 @@ public final class WaitStories {
     }
 
     /** If the told outage was over before any fault struck the running cluster: the longest one after that. */
-    public static List<Claim> afterFault(String subject, OutageClaim.Outage told, Dossier run, Causes causes) {
+    public static List<Claim> afterFault(
+            String subject, OutageClaim.Outage told, Dossier run, Causes causes) {
         Dossier part = Waits.worstPart(subject, run);
         List<Span<FaultChanged>> strikes = part.timeline().faults().stream()
                 .filter(strike -> strike.fromNanos() > 0 && causes.effective().test(strike.began()))
@@ -74,7 +73,9 @@ public final class WaitStories {
         }
         Causes unknown = new Causes(List.of(), false, causes.effective(), causes.planned());
         return Waits.waits(subject, part).stream()
-                .filter(wait -> strikes.stream().anyMatch(strike -> strike.overlapNanos(wait.fromNanos(), wait.toNanos()) > 0))
+                .filter(wait -> strikes.stream()
+                        .anyMatch(strike ->
+                                strike.overlapNanos(wait.fromNanos(), wait.toNanos()) > 0))
                 .filter(wait -> wait.fromNanos() > told.atNanos())
                 .max(Comparator.comparingLong(Waits.Wait::nanos))
                 .stream()

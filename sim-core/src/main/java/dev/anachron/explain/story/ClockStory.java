@@ -3,7 +3,6 @@ package dev.anachron.explain.story;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 

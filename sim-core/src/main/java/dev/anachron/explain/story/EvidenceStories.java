@@ -1,33 +1,5 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.explain.Step;
-
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Path;
-
-import dev.anachron.check.measure.DoubleClaims;
-
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Change;
-import dev.anachron.explain.copy.ChangesStory;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.copy.DivergenceStory;
-import dev.anachron.explain.copy.EmptyReadStory;
-import dev.anachron.explain.builder.FactStory;
-import dev.anachron.explain.copy.ForeignMarkers;
-import dev.anachron.explain.copy.LateWriteStory;
-import dev.anachron.explain.coordination.LockStory;
-import dev.anachron.explain.copy.LossStory;
-import dev.anachron.explain.evidence.Proofs;
-import dev.anachron.explain.copy.ReadStory;
-import dev.anachron.explain.copy.ReturnedItemStory;
-import dev.anachron.explain.coordination.SessionStory;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.transaction.TransactionStory;
-import dev.anachron.explain.coordination.WatchStory;
-import dev.anachron.explain.copy.WorkloadStory;
-
 import dev.anachron.base.Version;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
@@ -39,9 +11,33 @@ import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.check.measure.BelatedWrites;
+import dev.anachron.check.measure.DoubleClaims;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.FactStory;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.coordination.LockStory;
+import dev.anachron.explain.coordination.SessionStory;
+import dev.anachron.explain.coordination.WatchStory;
+import dev.anachron.explain.copy.ChangesStory;
+import dev.anachron.explain.copy.DivergenceStory;
+import dev.anachron.explain.copy.EmptyReadStory;
+import dev.anachron.explain.copy.ForeignMarkers;
+import dev.anachron.explain.copy.LateWriteStory;
+import dev.anachron.explain.copy.LossStory;
+import dev.anachron.explain.copy.ReadStory;
+import dev.anachron.explain.copy.ReturnedItemStory;
+import dev.anachron.explain.copy.WorkloadStory;
+import dev.anachron.explain.evidence.Proofs;
+import dev.anachron.explain.transaction.TransactionStory;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Storm;
@@ -101,8 +97,11 @@ final class EvidenceStories {
         } else if (subject.equals("convergence") && blamed.size() == 2) {
             return DivergenceStory.of(blamed.get(0), blamed.get(1), story);
         }
-        List<Claim> special =
-                blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : subject.equals(DoubleClaims.NAME) ? ChangesStory.ofDoubleClaim(blamed, story) : ofLockOrWatch(blamed, story);
+        List<Claim> special = blamed.isEmpty()
+                ? ofHoldsOrOrders(facts, story)
+                : subject.equals(DoubleClaims.NAME)
+                        ? ChangesStory.ofDoubleClaim(blamed, story)
+                        : ofLockOrWatch(blamed, story);
         if (!special.isEmpty()) {
             return special;
         }
@@ -118,16 +117,21 @@ final class EvidenceStories {
     }
 
     /** A fault may only have shifted the timing of the first breach. Then the largest one shows better what it did. */
-    private static List<Claim> showingFault(List<Claim> first, Verdict verdict, StoryBuilder story) {
+    private static List<Claim> showingFault(
+            List<Claim> first, Verdict verdict, StoryBuilder story) {
         Claims told = new Claims(first);
         List<Operation> largest = verdict.largest().stream()
                 .flatMap(piece -> story.part.history().find(piece.operation()).stream())
                 .filter(one -> one.ok() && one.servedBy() != null)
                 .toList();
-        if (largest.size() != 2 || !told.has(Copy.Behind.class) || !told.has(Step.Fault.class) || hitsMessages(first)) {
+        if (largest.size() != 2
+                || !told.has(Copy.Behind.class)
+                || !told.has(Step.Fault.class)
+                || hitsMessages(first)) {
             return first;
         }
-        List<Claim> other = ReadStory.of(largest.get(1), largest, new StoryBuilder(story.part, story.causes));
+        List<Claim> other =
+                ReadStory.of(largest.get(1), largest, new StoryBuilder(story.part, story.causes));
         return hitsMessages(other) ? other : first;
     }
 

@@ -4,7 +4,6 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.NodeException;
 import dev.anachron.trace.TraceEvent.Input;

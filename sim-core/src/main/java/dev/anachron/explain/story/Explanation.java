@@ -1,23 +1,21 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.explain.Claims;
-
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.builder.NeededFaults;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.coordination.SessionSteps;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.transaction.TransactionStories;
-import dev.anachron.explain.outage.WaitStories;
-
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.NeededFaults;
+import dev.anachron.explain.coordination.SessionSteps;
+import dev.anachron.explain.outage.WaitStories;
+import dev.anachron.explain.transaction.TransactionStories;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
@@ -71,7 +69,8 @@ public final class Explanation {
         new Claims(claims)
                 .first(OutageClaim.Outage.class)
                 .filter(told -> Waits.isAbout(subject))
-                .ifPresent(told -> claims.addAll(WaitStories.afterFault(subject, told, run, causes)));
+                .ifPresent(
+                        told -> claims.addAll(WaitStories.afterFault(subject, told, run, causes)));
         return List.copyOf(claims);
     }
 

@@ -1,16 +1,12 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.explain.builder.FactStory;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.GeneralsClaim;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.OralMessage;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.builder.FactStory;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent;
@@ -70,7 +66,10 @@ final class GeneralsStory {
                             ? new Step.Stated(decision.atNanos(), decision)
                             : decided(decision));
         }
-        return Stream.concat(story.end(sent.get(0).atNanos(), endNanos, null).stream(), Stream.of(FactStory.conclusion(decisions))).toList();
+        return Stream.concat(
+                        story.end(sent.get(0).atNanos(), endNanos, null).stream(),
+                        Stream.of(FactStory.conclusion(decisions)))
+                .toList();
     }
 
     /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */
@@ -148,5 +147,4 @@ final class GeneralsStory {
     private static List<NodeId> path(Message order) {
         return ((OralMessage) order).path();
     }
-
 }

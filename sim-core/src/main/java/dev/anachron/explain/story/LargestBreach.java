@@ -1,17 +1,16 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.evidence.Proofs;
-import dev.anachron.explain.Step;
-
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.evidence.Proofs;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;

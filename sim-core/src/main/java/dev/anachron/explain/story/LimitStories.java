@@ -1,15 +1,5 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.coordination.LockStory;
-import dev.anachron.explain.builder.MessageEnds;
-import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.evidence.Reasons;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.outage.WaitStories;
-import dev.anachron.explain.coordination.WatchStory;
-
 import dev.anachron.base.Value;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -25,6 +15,15 @@ import dev.anachron.check.measure.BehindFor;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.BankChecker;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.builder.MessageEnds;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.coordination.LockStory;
+import dev.anachron.explain.coordination.WatchStory;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.explain.outage.WaitStories;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.trace.AppliedEntries;

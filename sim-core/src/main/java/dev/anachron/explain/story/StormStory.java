@@ -4,7 +4,6 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.Storm;

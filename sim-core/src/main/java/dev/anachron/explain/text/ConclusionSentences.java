@@ -1,8 +1,5 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
@@ -11,6 +8,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -115,9 +114,9 @@ record ConclusionSentences(Notation say) {
                     + (remaining.equals(Value.NIL)
                             ? "no value of " + write.command().key()
                             : write.command().key() + " = " + Value.brief(remaining)
-                                    + ( write.command() instanceof Command.Remove
-                                                    ? ", with the item"
-                                                    : ", without it"));
+                                    + (write.command() instanceof Command.Remove
+                                            ? ", with the item"
+                                            : ", without it"));
         } else if (!lost.left().isEmpty()) {
             end = "in the end only " + say.names(lost.left()) + " still "
                     + (lost.left().size() == 1 ? "has" : "have")
@@ -137,7 +136,9 @@ record ConclusionSentences(Notation say) {
         boolean found = !operation.value().equals(Value.NIL);
         if (conclusion instanceof Conclusion.Stale stale) {
             return "So " + client + " got "
-                    + (operation.isRead() ? "an old answer: " : "an answer that ignored an earlier change: ")
+                    + (operation.isRead()
+                            ? "an old answer: "
+                            : "an answer that ignored an earlier change: ")
                     + say.change(stale.change()) + " had been "
                     + (stale.acknowledged() ? "acknowledged " : "committed ")
                     + SimTime.length(operation.invokedNanos() - stale.sinceNanos())
@@ -149,8 +150,9 @@ record ConclusionSentences(Notation say) {
                     + " had given up, and after " + say.name(late.missed().client())
                     + " had not found it.";
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
-            return "So the replicas still disagreed about " + key + ", in reads that began at least "
-                    + SimTime.length(diverged.quietNanos()) + " after its last change.";
+            return "So the replicas still disagreed about " + key
+                    + ", in reads that began at least " + SimTime.length(diverged.quietNanos())
+                    + " after its last change.";
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
             return "So one request took effect " + Notation.times(again.count()) + ".";
         } else if (conclusion instanceof Conclusion.BothTook both) {
@@ -202,8 +204,9 @@ record ConclusionSentences(Notation say) {
     }
 
     String checkedThenWrote(Conclusion.BothTook both) {
-        return "checking and writing were two steps, and " + say.name(both.look().client())
-                + " looked before " + say.name(both.other().client()) + "'s write was done";
+        return "checking and writing were two steps, and "
+                + say.name(both.look().client()) + " looked before "
+                + say.name(both.other().client()) + "'s write was done";
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {

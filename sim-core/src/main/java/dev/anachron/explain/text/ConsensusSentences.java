@@ -1,18 +1,11 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultType;
-
-import dev.anachron.explain.consensus.BallotSteps;
-import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.evidence.NodeFacts;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.ConsensusClaim.BrokePromise;
 import dev.anachron.explain.ConsensusClaim.Committed;
 import dev.anachron.explain.ConsensusClaim.Decision;
@@ -35,8 +28,13 @@ import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.ConsensusClaim.Unready;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Optional;
@@ -64,7 +62,10 @@ record ConsensusSentences(Notation say) {
                     + say.name(report.reply().to()) + " that "
                     + say.name(report.reply().from()) + " had accepted " + value(report.accepted())
                     + " in " + era(BallotSteps.ballot(report.accepted()))
-                    + (report.listed() ? ". A proposer must adopt the reported value of the highest " + say.era() : "");
+                    + (report.listed()
+                            ? ". A proposer must adopt the reported value of the highest "
+                                    + say.era()
+                            : "");
         } else if (claim instanceof Proposed proposed) {
             return say.name(proposed.proposer()) + " proposed " + value(proposed.noted())
                     + instance(proposed.noted()) + " in "
@@ -86,7 +87,11 @@ record ConsensusSentences(Notation say) {
             words = " became " + Roles.told((Fact.Role) noted.fact())
                     + (elected.voters().isEmpty()
                             ? ""
-                            : ", elected by " + say.names(elected.voters()) + share("with itself ", elected.voters().size() + 1, elected.nodes()))
+                            : ", elected by " + say.names(elected.voters())
+                                    + share(
+                                            "with itself ",
+                                            elected.voters().size() + 1,
+                                            elected.nodes()))
                     + (lacked == null ? "" : ". Its log lacked " + say.entry(lacked.entry()));
         } else if (claim instanceof VotedTwice twice) {
             words = " voted for " + candidate(noted) + " in " + era(NodeFacts.epoch(noted))
@@ -106,13 +111,15 @@ record ConsensusSentences(Notation say) {
         } else if (claim instanceof Miscounted wrong) {
             words = miscounted(wrong)
                     + (wrong.flaw() == Miscounted.Flaw.OLD
-                            ? " (" + say.name(noted.node()) + " had asked at " + SimTime.moment(wrong.askedNanos()) + ")"
+                            ? " (" + say.name(noted.node()) + " had asked at "
+                                    + SimTime.moment(wrong.askedNanos()) + ")"
                             : "");
         } else if (claim instanceof Members members) {
             words = members(members) + ", by the last change of members in its log";
         } else if (claim instanceof BrokePromise broke) {
             words = " accepted " + value(noted) + " in " + era(BallotSteps.ballot(noted))
-                    + ", although it had promised to accept nothing below " + era(broke.ballot()) + " at "
+                    + ", although it had promised to accept nothing below " + era(broke.ballot())
+                    + " at "
                     + SimTime.moment(broke.promisedNanos())
                     + (broke.restarted() ? ", before its restart" : "");
         } else if (claim instanceof SameBallot same) {
@@ -125,7 +132,8 @@ record ConsensusSentences(Notation say) {
     }
 
     String members(Members known) {
-        return " took " + say.names(known.members()) + (known.members().size() == 1 ? " for the only member" : " for the members");
+        return " took " + say.names(known.members())
+                + (known.members().size() == 1 ? " for the only member" : " for the members");
     }
 
     /** Only the reply on which a node decided is known to have counted. */
@@ -152,8 +160,7 @@ record ConsensusSentences(Notation say) {
                             ? ", without committing an entry of its own " + era(commit.epoch())
                             : "");
         } else if (claim instanceof Forgot forgot) {
-            return " acknowledged " + value(noted)
-                    + forgetting(forgot);
+            return " acknowledged " + value(noted) + forgetting(forgot);
         } else if (claim instanceof Removed removed) {
             return " removed " + entry(removed.entry()) + removal(removed);
         } else if (claim instanceof Kept kept) {
@@ -186,7 +193,8 @@ record ConsensusSentences(Notation say) {
         if (!forgot.saved()) {
             return " before saving it, and later lost it in its crash" + at;
         } else if (fault != null && fault.description().type() == FaultType.POWER_CUT) {
-            return " before it was flushed to disk, and later lost it in the power cut at " + SimTime.moment(fault.atNanos());
+            return " before it was flushed to disk, and later lost it in the power cut at "
+                    + SimTime.moment(fault.atNanos());
         }
         return ", but its disk no longer had it after its crash" + at
                 + (fault == null ? "" : " (" + fault.description().label() + ")");
@@ -214,7 +222,8 @@ record ConsensusSentences(Notation say) {
     private String quorum(Quorum quorum) {
         Noted noted = quorum.noted();
         String what = value(noted) + instance(noted);
-        String where = " in " + era(quorum.ballot()) + share("", quorum.acceptors().size(), quorum.nodes());
+        String where = " in " + era(quorum.ballot())
+                + share("", quorum.acceptors().size(), quorum.nodes());
         if (!(noted.fact() instanceof Fact.Chosen)) {
             return say.names(quorum.acceptors()) + " had accepted " + what + where;
         }
@@ -224,7 +233,6 @@ record ConsensusSentences(Notation say) {
                         : (quorum.byMinority() ? "Only " : "") + say.names(quorum.acceptors())
                                 + " had accepted it" + where);
     }
-
 
     String disagreed(Disagreed two) {
         Fact.Append one = Contents.entry(two.first());
@@ -292,8 +300,9 @@ record ConsensusSentences(Notation say) {
     String value(Described content) {
         Contents parts = new Contents(content);
         return parts.command()
-                .map(command ->
-                        parts.client().map(client -> say.request(client, command)).orElse(command.text()))
+                .map(command -> parts.client()
+                        .map(client -> say.request(client, command))
+                        .orElse(command.text()))
                 .orElseGet(() -> "\"" + content.text() + "\"");
     }
 }

@@ -1,17 +1,11 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.evidence.NodeFacts;
-import dev.anachron.explain.Step;
-
-import dev.anachron.base.NodeId;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.ConsensusClaim.BrokePromise;
 import dev.anachron.explain.ConsensusClaim.Committed;
 import dev.anachron.explain.ConsensusClaim.Decision;
@@ -34,6 +28,11 @@ import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.ConsensusClaim.Unready;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.consensus.BallotSteps;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.FaultType;
@@ -86,16 +85,21 @@ record ConsensusSummary(Notation say) implements Summary {
                         .map(lie ->
                                 lie + minority(story).map(few -> ", and " + few).orElse("")))
                 .or(() -> story.all(Copy.Rule.class)
-                        .filter(rule -> rule.reason().party().equals(rule.reason().node()))
+                        .filter(rule ->
+                                rule.reason().party().equals(rule.reason().node()))
                         .findFirst()
-                        .map(rule -> new CopySentences(say).rule(rule) + members(story).map(two -> ", and then " + two).orElse("")))
+                        .map(rule -> new CopySentences(say).rule(rule)
+                                + members(story).map(two -> ", and then " + two).orElse("")))
                 .or(() -> ofBallots(story))
                 .or(() -> ofQuorums(story))
                 .or(() -> story.first(RuleBroken.class)
                         .map(RuleBroken::step)
                         .filter(step -> !step.isEmpty()))
-                .map(mechanism -> needsManyFaults(story) || story.all(Forgot.class).anyMatch(one -> one.fault() != null && !isPowerCut(one, story))
- ? mechanism
+                .map(mechanism -> needsManyFaults(story)
+                                || story.all(Forgot.class)
+                                        .anyMatch(one ->
+                                                one.fault() != null && !isPowerCut(one, story))
+                        ? mechanism
                         : new FaultSummary(say).appendedTo(mechanism, story));
     }
 
@@ -236,8 +240,7 @@ record ConsensusSummary(Notation say) implements Summary {
                                         .equals(Contents.entry(report.accepted())
                                                 .content()))
                         .findFirst()
-                        .map(one ->
-                                ", which " + node(one) + " decided")
+                        .map(one -> ", which " + node(one) + " decided")
                         .orElse("")
                 + ", and " + say.name(next.proposer()) + " used that instance again";
     }
@@ -257,7 +260,8 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> story.all(Elected.class)
                         .filter(one -> one.byMinority() && !one.voters().isEmpty())
                         .reduce((one, later) -> later)
-                        .map(few -> node(few) + " began to lead with the votes of only " + ConsensusSentences.share(few.voters().size() + 1, few.nodes())))
+                        .map(few -> node(few) + " began to lead with the votes of only "
+                                + ConsensusSentences.share(few.voters().size() + 1, few.nodes())))
                 .or(() -> commit.filter(Committed::old)
                         .map(old -> node(old) + ", leading " + words().era(old.epoch())
                                 + ", committed an entry of the old "

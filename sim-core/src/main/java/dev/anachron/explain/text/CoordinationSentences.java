@@ -1,10 +1,9 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.CoordinationClaim;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Znodes;

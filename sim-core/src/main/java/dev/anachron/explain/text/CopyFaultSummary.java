@@ -1,18 +1,15 @@
 package dev.anachron.explain.text;
 
-
-import dev.anachron.explain.Copy;
-import dev.anachron.history.Operation;
-
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Tally;
-
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.Tally;
+import dev.anachron.history.Operation;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -28,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class CopyFaultSummary {
 
     private static final int FAULTS_AT_MOST = 3;
-    private static final List<FaultType> OF_NODES = List.of(FaultType.DISK, FaultType.CLOCK, FaultType.SLOWNESS, FaultType.BYZANTINE);
+    private static final List<FaultType> OF_NODES =
+            List.of(FaultType.DISK, FaultType.CLOCK, FaultType.SLOWNESS, FaultType.BYZANTINE);
 
     private final Notation say;
     private final Claims story;
@@ -57,7 +55,9 @@ final class CopyFaultSummary {
         return ways.stream()
                 .filter(way -> ways.size() == 1 || way.faults().stream().anyMatch(this::isNamed))
                 .findFirst()
-                .or(() -> ways.stream().filter(way -> way.faults().stream().allMatch(this::isTold)).findFirst());
+                .or(() -> ways.stream()
+                        .filter(way -> way.faults().stream().allMatch(this::isTold))
+                        .findFirst());
     }
 
     private boolean isTold(FaultChanged strike) {
@@ -90,11 +90,13 @@ final class CopyFaultSummary {
     private String fault(FaultChanged strike) {
         return "the " + strike.description().type().noun()
                 + story.all(Step.Processes.class)
-                        .filter(some -> some.fault() == strike.fault() && some.atNanos() == strike.atNanos())
+                        .filter(some -> some.fault() == strike.fault()
+                                && some.atNanos() == strike.atNanos())
                         .map(Step.Processes::nodes)
                         .findFirst()
                         .or(() -> Optional.of(strike.description().parties())
-                                .filter(unused -> OF_NODES.contains(strike.description().type())))
+                                .filter(unused ->
+                                        OF_NODES.contains(strike.description().type())))
                         .filter(nodes -> nodes.size() == 1)
                         .map(nodes -> " of " + say.names(nodes))
                         .orElse("");
@@ -197,12 +199,14 @@ final class CopyFaultSummary {
 
     /** A node's own reason for not waiting for others, in brackets. */
     Optional<String> loweredGuarantee() {
-        return lowering().map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")");
+        return lowering()
+                .map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")");
     }
 
     Optional<Path.Refused> lowering() {
         return story.all(Path.Refused.class)
-                .filter(refused -> refused.by().equals(refused.to()) && refused.type().isEmpty())
+                .filter(refused ->
+                        refused.by().equals(refused.to()) && refused.type().isEmpty())
                 .findFirst();
     }
 }

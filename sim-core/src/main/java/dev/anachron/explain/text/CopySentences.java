@@ -1,14 +1,13 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Change;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Stamp;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Stamp;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -18,7 +17,11 @@ record CopySentences(Notation say) {
         if (copy instanceof Copy.Made made) {
             return made(made.change(), made.noted());
         } else if (copy instanceof Copy.Holders holders) {
-            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had " + (holders.change().command() instanceof Command.Write ? say.change(holders.change()) : say.own(holders.change())) + " then"
+            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had "
+                    + (holders.change().command() instanceof Command.Write
+                            ? say.change(holders.change())
+                            : say.own(holders.change()))
+                    + " then"
                     + (holders.without().isEmpty()
                             ? "."
                             : ", " + say.names(holders.without()) + " did not.");
@@ -48,7 +51,8 @@ record CopySentences(Notation say) {
         } else if (copy instanceof Copy.Rule rule) {
             return rule(rule) + ".";
         } else if (copy instanceof Copy.Unflushed lost) {
-            return say.names(lost.nodes()) + " had not yet flushed " + say.own(lost.change()) + " to disk.";
+            return say.names(lost.nodes()) + " had not yet flushed " + say.own(lost.change())
+                    + " to disk.";
         } else if (copy instanceof Copy.Decided decided) {
             return Notation.capitalised(decision(decided)) + ".";
         } else if (copy instanceof Copy.ElectedWithout without) {
@@ -116,9 +120,11 @@ record CopySentences(Notation say) {
                             + lacked
                     : "When " + nodes + " started again, " + lacked;
         } else if (noted.fact() instanceof Fact.Stored) {
-            return nodes + (gone.change().command() instanceof Command.Delete deletion
-                    ? " had deleted " + deletion.key() + ", and kept no record of that (no tombstone)."
-                    : " dropped " + say.change(gone.change()) + ".");
+            return nodes
+                    + (gone.change().command() instanceof Command.Delete deletion
+                            ? " had deleted " + deletion.key()
+                                    + ", and kept no record of that (no tombstone)."
+                            : " dropped " + say.change(gone.change()) + ".");
         }
         String entry = say.entry(gone.change().version());
         if (noted.fact() instanceof Fact.Truncate) {
@@ -146,7 +152,6 @@ record CopySentences(Notation say) {
         return "when " + say.name(decided.reason().node()) + " heard from "
                 + say.name(decided.reason().party()) + ", " + decided.reason().why();
     }
-
 
     String rule(Copy.Rule rule) {
         return say.name(rule.reason().node()) + " " + rule.reason().why();

@@ -1,13 +1,12 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.copy.MissedChange;
-
-import dev.anachron.base.Command;
-import dev.anachron.base.SimTime;
-import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,8 @@ record CopySummary(Notation say) implements Summary {
         // A decision explains more than a loss, and a loss more than the lack that follows it.
         return new RequestSummary(say, claims, faults)
                 .cause()
-                .or(() -> claims.first(Conclusion.BothTook.class).map(new ConclusionSentences(say)::checkedThenWrote))
+                .or(() -> claims.first(Conclusion.BothTook.class)
+                        .map(new ConclusionSentences(say)::checkedThenWrote))
                 .or(versions::conflict)
                 .or(replication::loss)
                 .or(versions::quorum)
@@ -52,9 +52,13 @@ record CopySummary(Notation say) implements Summary {
         } else if (conclusion instanceof Conclusion.Lost lost) {
             return lost.change().operation() == null
                     ? "a new leader lacked an entry that had been committed"
-                    : (ConclusionSentences.isOneOfSum(lost) ? "an addition" : say.own(lost.change())) + " was acknowledged and then lost";
+                    : (ConclusionSentences.isOneOfSum(lost)
+                                    ? "an addition"
+                                    : say.own(lost.change()))
+                            + " was acknowledged and then lost";
         } else if (conclusion instanceof Conclusion.BothTook both) {
-            return say.names(List.of(both.other().client(), both.operation().client())) + " both took " + both.operation().command().key();
+            return say.names(List.of(both.other().client(), both.operation().client()))
+                    + " both took " + both.operation().command().key();
         } else if (conclusion instanceof Conclusion.Apart apart) {
             return say.own(apart.other()) + " and " + say.own(apart.operation())
                     + " were each answered as if the other had not happened";
@@ -89,7 +93,8 @@ record CopySummary(Notation say) implements Summary {
 
     private String stale(Conclusion.Stale stale, Operation answer) {
         Command missed = stale.change().command();
-        return got(answer, missed == null ? null : MissedChange.item(missed)) + " after " + (missed == null ? "a newer value" : say.own(stale.change()))
+        return got(answer, missed == null ? null : MissedChange.item(missed)) + " after "
+                + (missed == null ? "a newer value" : say.own(stale.change()))
                 + (stale.acknowledged() ? " was acknowledged" : " was committed");
     }
 

@@ -1,12 +1,10 @@
 package dev.anachron.explain.text;
 
-
-import dev.anachron.explain.evidence.Contents;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.evidence.Contents;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Znodes;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -25,7 +23,11 @@ record FactSentences(Notation say) {
             return node + " voted for " + say.name(vote.candidate()) + " in " + vote.era() + " "
                     + vote.epoch();
         } else if (fact instanceof Fact.Append append) {
-            return node + " put " + say.entry(append.entry()) + " into its log: " + new Contents(append.content()).command().orElse(append.content()).text();
+            return node + " put " + say.entry(append.entry()) + " into its log: "
+                    + new Contents(append.content())
+                            .command()
+                            .orElse(append.content())
+                            .text();
         } else if (fact instanceof Fact.Apply apply) {
             return node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
         } else if (fact instanceof Fact.Chosen chosen) {
@@ -50,7 +52,8 @@ record FactSentences(Notation say) {
         } else if (fact instanceof Fact.Snapshot snapshot) {
             return node + " took over the snapshot of " + snapshot.last();
         } else if (fact instanceof Fact.Ring ring) {
-            return "The ring was changing, which gives keys other replicas. By its own clock, " + node + " now "
+            return "The ring was changing, which gives keys other replicas. By its own clock, "
+                    + node + " now "
                     + switch (ring.step()) {
                         case WRITES_TO_BOTH -> "wrote to the old and the new ones";
                         case READS_FROM_NEW -> "read from the new ones";

@@ -1,17 +1,15 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Conclusion;
-
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Names the faults that other runs have confirmed as the cause of a story. */
@@ -35,7 +33,6 @@ record FaultSummary(Notation say) implements Summary {
     String appendedTo(String mechanism, Claims story) {
         return new CopyFaultSummary(say, story).withOthers(mechanism);
     }
-
 
     private static Stream<Conclusion.Cause.Way> way(Claims story) {
         return story.all(Conclusion.Cause.class)

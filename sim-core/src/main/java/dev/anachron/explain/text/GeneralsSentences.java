@@ -1,11 +1,8 @@
 package dev.anachron.explain.text;
 
-import java.util.Optional;
-
-import dev.anachron.explain.GeneralsClaim;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
+import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -16,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -31,7 +29,8 @@ record GeneralsSentences(Notation say) {
         String general = say.name(passed.general());
         Delivered heard = passed.heard();
         String who = heard == null
-                ? "The commander " + general + (passed.isLoyal() ? " sent " : " was disloyal, and sent ")
+                ? "The commander " + general
+                        + (passed.isLoyal() ? " sent " : " was disloyal, and sent ")
                 : general + " had got " + quoted(GeneralsClaim.plan(heard.message())) + " from "
                         + say.name(heard.from()) + ", but passed on ";
         return who + byPlan(passed.orders(), Sent::message, Sent::to, " to ", passed.omitted())
@@ -53,16 +52,21 @@ record GeneralsSentences(Notation say) {
 
     /** How a lieutenant decided; empty if he followed the majority, or if reports of reports counted. */
     Optional<String> rule(GeneralsClaim.Decided decided) {
-        if (decided.deeper() || decided.majority().equals(Optional.of(decided.chosen().value()))) {
+        if (decided.deeper()
+                || decided.majority().equals(Optional.of(decided.chosen().value()))) {
             return Optional.empty();
         }
         String name = say.name(decided.decision().node());
         if (decided.majority().isPresent()) {
-            return Optional.of(name + (decided.obeyed() ? " obeyed the commander" : " decided") + " against the majority of its reports");
+            return Optional.of(name + (decided.obeyed() ? " obeyed the commander" : " decided")
+                    + " against the majority of its reports");
         }
         return Optional.of(name + " had no majority for any order"
-                + (decided.chosen().command() == null ? ", which means retreat"
-                        : decided.obeyed() ? ", but obeyed the commander instead of retreating" : ""));
+                + (decided.chosen().command() == null
+                        ? ", which means retreat"
+                        : decided.obeyed()
+                                ? ", but obeyed the commander instead of retreating"
+                                : ""));
     }
 
     String decision(Noted noted) {

@@ -1,19 +1,13 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.ConsensusClaim;
-
-import java.util.Comparator;
-
+import dev.anachron.base.NodeId;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.GeneralsClaim;
 
-import dev.anachron.base.Described;
-import dev.anachron.base.NodeId;
-import dev.anachron.base.OralMessage;
-import dev.anachron.spi.Fact;
-
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,8 +18,10 @@ record GeneralsSummary(Notation say) implements Summary {
     public Optional<String> outcome(List<Claim> claims) {
         Claims story = new Claims(claims);
         return story.first(GeneralsClaim.class)
-                .flatMap(any -> story.first(Conclusion.Broken.class).map(Conclusion.Broken::facts)
-                        .or(() -> story.first(ConsensusClaim.Disagreed.class).map(two -> List.of(two.first(), two.second()))))
+                .flatMap(any -> story.first(Conclusion.Broken.class)
+                        .map(Conclusion.Broken::facts)
+                        .or(() -> story.first(ConsensusClaim.Disagreed.class)
+                                .map(two -> List.of(two.first(), two.second()))))
                 .map(decisions -> decisions.stream()
                         .map(new GeneralsSentences(say)::decision)
                         .collect(Collectors.joining(", but ")));
@@ -58,17 +54,24 @@ record GeneralsSummary(Notation say) implements Summary {
 
     private String mistake(List<GeneralsClaim.Decided> decisions) {
         GeneralsSentences words = new GeneralsSentences(say);
-        return decisions.stream().filter(one -> one.late() > 0).findFirst().map(words::late)
-                .or(() -> decisions.stream().filter(GeneralsClaim.Decided::deeper).findFirst()
-                        .map(one -> "the rounds of reports did not make up for the wrong or missing ones"))
-                .or(() -> decisions.stream().sorted(Comparator.comparing(one -> !one.obeyed()))
-                        .flatMap(one -> words.rule(one).stream()).findFirst())
+        return decisions.stream()
+                .filter(one -> one.late() > 0)
+                .findFirst()
+                .map(words::late)
+                .or(
+                        () -> decisions.stream()
+                                .filter(GeneralsClaim.Decided::deeper)
+                                .findFirst()
+                                .map(
+                                        one ->
+                                                "the rounds of reports did not make up for the wrong or missing ones"))
+                .or(() -> decisions.stream()
+                        .sorted(Comparator.comparing(one -> !one.obeyed()))
+                        .flatMap(one -> words.rule(one).stream())
+                        .findFirst())
                 .orElse(
                         decisions.size() > 1
                                 ? "the lieutenants saw different majorities"
                                 : "the wrong order had a majority");
     }
-
-
-
 }

@@ -1,11 +1,10 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.TransactionClaim;
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.spi.internal.TransactionStep.Abandoned;

@@ -1,22 +1,19 @@
 package dev.anachron.explain.text;
 
-
-import dev.anachron.explain.Copy;
-import dev.anachron.trace.FaultType;
-import dev.anachron.explain.Stamp;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.Step;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.Stamp;
+import dev.anachron.explain.Step;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
@@ -78,11 +75,13 @@ record LockSummary(Notation say) implements Summary {
                     .map(wrong -> say.name(wrong.client()) + "'s release with another token freed "
                             + client + "'s lock");
         }
-        Optional<Copy.ClockError> fast = story.first(Copy.ClockError.class).filter(clock -> clock.errorNanos() > 0);
+        Optional<Copy.ClockError> fast =
+                story.first(Copy.ClockError.class).filter(clock -> clock.errorNanos() > 0);
         if (fast.isPresent()) {
             faults.mention(FaultType.CLOCK);
-            return Optional.of("the clock of " + say.name(fast.get().node()) + " was " + Stamp.error(fast.get().errorNanos())
-                    + " when it ended " + client + "'s lease");
+            return Optional.of("the clock of " + say.name(fast.get().node()) + " was "
+                    + Stamp.error(fast.get().errorNanos()) + " when it ended " + client
+                    + "'s lease");
         }
         String how = ((Fact.Lease) own.get(1).fact()).change() == Fact.Lease.Change.EXPIRED
                 ? "'s lease expired after "
@@ -95,12 +94,16 @@ record LockSummary(Notation say) implements Summary {
 
     private Optional<String> storage(Claims story) {
         return story.first(Step.TakenLate.class)
-                .map(late -> "the storage " +  story.all(Copy.Rule.class)
-                        .filter(rule -> rule.reason().cause() == late.noted().cause())
-                        .findFirst()
-                        .map(new CopySentences(say)::rule)
-                        .orElse(say.name(late.noted().node())
-                                + (late.newer() == null ? " accepted the write" : " accepted the old token after a newer one")))
+                .map(late -> "the storage "
+                        + story.all(Copy.Rule.class)
+                                .filter(rule ->
+                                        rule.reason().cause() == late.noted().cause())
+                                .findFirst()
+                                .map(new CopySentences(say)::rule)
+                                .orElse(say.name(late.noted().node())
+                                        + (late.newer() == null
+                                                ? " accepted the write"
+                                                : " accepted the old token after a newer one")))
                 .or(() -> story.first(NodeClaim.Refusal.class)
                         .map(refusal -> say.name(refusal.reason().node()) + " said that "
                                 + refusal.reason().why()));

@@ -1,5 +1,7 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
@@ -11,9 +13,6 @@ import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
-
-import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.Operation;
 
 import java.util.List;

@@ -1,13 +1,12 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.story.ClockStory;
-import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.story.StormStory;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.story.ClockStory;
+import dev.anachron.explain.story.StormStory;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;

@@ -1,16 +1,14 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.ConsensusClaim;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.Path;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.Path;
 import dev.anachron.trace.Storm;
 
 import java.util.List;
@@ -52,7 +50,8 @@ record NodeSummary(Notation say) implements Summary {
         if (story.has(NodeClaim.Lagging.class) && story.has(ConsensusClaim.class)) {
             return Optional.empty(); // the loss of an entry says more than the refusals that follow
         }
-        return story.first(NodeClaim.Misordered.class).map(words::why)
+        return story.first(NodeClaim.Misordered.class)
+                .map(words::why)
                 .or(() -> story.first(NodeClaim.Loop.class).map(words::loop))
                 .or(() -> story.first(NodeClaim.Threw.class)
                         .map(NodeClaim.Threw::exception)

@@ -1,15 +1,7 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.trace.FaultType;
-
-
-import dev.anachron.explain.evidence.Contents;
-import dev.anachron.base.Described;
-import dev.anachron.trace.TraceEvent.Sent;
-
-import dev.anachron.explain.Change;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -17,10 +9,14 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.evidence.Contents;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Events;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Sent;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,9 +64,15 @@ final class Notation {
 
     /** {@code c1's write x=1}. An entry that was altered still names its client, but is not that client's command. */
     String request(NodeId client, Described command) {
-        boolean forged = run.timeline().faults().stream().anyMatch(fault -> fault.began().description().lies())
-                && run.trace().of(Sent.class).noneMatch(sent -> sent.from().equals(client) && new Contents(sent.message()).version(command).isPresent())
-                && run.history().operations().stream().noneMatch(one -> one.client().equals(client) && one.command().equals(command));
+        boolean forged = run.timeline().faults().stream()
+                        .anyMatch(fault -> fault.began().description().lies())
+                && run.trace()
+                        .of(Sent.class)
+                        .noneMatch(sent -> sent.from().equals(client)
+                                && new Contents(sent.message()).version(command).isPresent())
+                && run.history().operations().stream()
+                        .noneMatch(one ->
+                                one.client().equals(client) && one.command().equals(command));
         return forged
                 ? "the command " + command.text() + " (not what " + name(client) + " had asked for)"
                 : name(client) + "'s " + command.text();
@@ -129,7 +131,10 @@ final class Notation {
 
     /** {@code the partition at 2.000 s}. */
     static String faultAt(FaultChanged strike) {
-        return "the " + strike.description().type().noun() + (strike.description().type() == FaultType.GARBAGE_COLLECTION ? " that was switched on at " : " at ")
+        return "the " + strike.description().type().noun()
+                + (strike.description().type() == FaultType.GARBAGE_COLLECTION
+                        ? " that was switched on at "
+                        : " at ")
                 + SimTime.moment(strike.atNanos());
     }
 

@@ -1,20 +1,17 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Claims;
-import java.util.Optional;
-
-import java.util.stream.Stream;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.outage.Obstacles;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
-
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.outage.Obstacles;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The clauses for what kept a request waiting, or a leader from being heard. */
 record ObstacleSentences(Notation say) {
@@ -22,11 +19,14 @@ record ObstacleSentences(Notation say) {
     /** Without those that repeat another one. */
     static List<Claim> distinct(List<Claim> obstacles) {
         Optional<OutageClaim.Sides> split = new Claims(obstacles).first(OutageClaim.Sides.class);
-        boolean impatient = obstacles.stream().anyMatch(one -> one instanceof OutageClaim.TimedOut late && late.answerNanos() > 0);
+        boolean impatient = obstacles.stream()
+                .anyMatch(
+                        one -> one instanceof OutageClaim.TimedOut late && late.answerNanos() > 0);
         List<Path.SlowWork> slow = slowWork(obstacles);
         return obstacles.stream()
                 .filter(one -> !(one instanceof Path.Messages some
-                        && ((split.filter(sides -> !sides.isBeyond(some)).isPresent() && Obstacles.isCut(some))
+                        && ((split.filter(sides -> !sides.isBeyond(some)).isPresent()
+                                        && Obstacles.isCut(some))
                                 || (impatient && some.end() == Path.End.GIVEN_UP))))
                 .filter(one -> slow.indexOf(one) <= 0)
                 .toList();
@@ -94,8 +94,11 @@ record ObstacleSentences(Notation say) {
                     + (one ? "it" : "they") + " kept starting over";
         }
         return timeouts.count() == timeouts.parties().size()
-                ? "the time-out of " + who + " (" + limit + ") " + (one ? "ran out only at " : "did not run out before ") + SimTime.moment(timeouts.atNanos())
-                : who + " timed out " + Notation.times(timeouts.count()) + (one ? "" : " in all") + ", with time-outs of " + limit;
+                ? "the time-out of " + who + " (" + limit + ") "
+                        + (one ? "ran out only at " : "did not run out before ")
+                        + SimTime.moment(timeouts.atNanos())
+                : who + " timed out " + Notation.times(timeouts.count()) + (one ? "" : " in all")
+                        + ", with time-outs of " + limit;
     }
 
     /** The trace shows that no message passed, but not that none could have. */
@@ -103,9 +106,15 @@ record ObstacleSentences(Notation say) {
         boolean few = sides.total() > 2 && !sides.isMajority(sides.near());
         String nodes = " of the " + sides.total() + " nodes";
         return "the partition left "
-                + say.names(Stream.concat(Stream.ofNullable(sides.client()), sides.near().stream()).toList())
-                + (few && sides.isMajority(sides.far()) ? " (only " + sides.near().size() + nodes + ")" : "")
-                + " out of touch with " + (sides.far().size() > 3 ? "the other nodes" : say.names(sides.far()))
-                + (few && !sides.isMajority(sides.far()) ? ", so no side had " + (sides.total() / 2 + 1) + nodes : "");
+                + say.names(Stream.concat(Stream.ofNullable(sides.client()), sides.near().stream())
+                        .toList())
+                + (few && sides.isMajority(sides.far())
+                        ? " (only " + sides.near().size() + nodes + ")"
+                        : "")
+                + " out of touch with "
+                + (sides.far().size() > 3 ? "the other nodes" : say.names(sides.far()))
+                + (few && !sides.isMajority(sides.far())
+                        ? ", so no side had " + (sides.total() / 2 + 1) + nodes
+                        : "");
     }
 }

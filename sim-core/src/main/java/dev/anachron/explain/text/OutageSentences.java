@@ -1,20 +1,17 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Interval;
-
-import java.util.Comparator;
-
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.outage.OutageStory;
-import dev.anachron.explain.Path;
-
-import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.Stretch;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.outage.OutageStory;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Response;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,7 +45,8 @@ record OutageSentences(Notation say) {
 
     /** Refusals have a step of their own. */
     private String step(Stretch stretch) {
-        boolean refused = stretch.obstacles().stream().limit(2).anyMatch(Path.Refused.class::isInstance);
+        boolean refused =
+                stretch.obstacles().stream().limit(2).anyMatch(Path.Refused.class::isInstance);
         return when(stretch) + clause(stretch, ALL, refused ? 1 : 2) + ".";
     }
 
@@ -98,7 +96,9 @@ record OutageSentences(Notation say) {
     }
 
     private static boolean isBlackout(Stretch stretch) {
-        return stretch.obstacles().stream().anyMatch(one -> one instanceof Path.Stopped stopped && stopped.down().size() == stopped.total());
+        return stretch.obstacles().stream()
+                .anyMatch(one -> one instanceof Path.Stopped stopped
+                        && stopped.down().size() == stopped.total());
     }
 
     /** A silence has its own times, and may have begun before its stretch. */
@@ -107,24 +107,33 @@ record OutageSentences(Notation say) {
             return "";
         }
         return (stretch.open() ? "From " : "Between ") + SimTime.moment(stretch.atNanos())
-                + (stretch.open() ? " until at least " : " and ") + SimTime.moment(stretch.untilNanos()) + ", ";
+                + (stretch.open() ? " until at least " : " and ")
+                + SimTime.moment(stretch.untilNanos()) + ", ";
     }
 
     private static String end(OutageClaim.Outage outage) {
         boolean healed = outage.healedNanos() != SimTime.NEVER;
         long afterNanos = outage.atNanos() - outage.healedNanos();
         if (outage.lasted()) {
-            boolean late = outage.stretches().stream().flatMap(Stretch::claims).anyMatch(one -> one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP);
-            return (late ? " No later answer came in time, either" : " No answer came later, either")
+            boolean late = outage.stretches().stream()
+                    .flatMap(Stretch::claims)
+                    .anyMatch(one ->
+                            one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP);
+            return (late
+                            ? " No later answer came in time, either"
+                            : " No answer came later, either")
                     + (healed && afterNanos > 0
                             ? ", although the fault had ended at "
                                     + SimTime.moment(outage.healedNanos())
                             : "")
                     + ".";
         }
-        return (healed && 10 * afterNanos > outage.nanos() ? " The outage outlasted the fault by " + SimTime.length(afterNanos) + "." : "")
+        return (healed && 10 * afterNanos > outage.nanos()
+                        ? " The outage outlasted the fault by " + SimTime.length(afterNanos) + "."
+                        : "")
                 + (outage.stretches().stream().anyMatch(Stretch::open)
-                        ? " The outage is counted to the end of an unsuccessful request; the client's next success came at " + SimTime.moment(outage.answeredNanos()) + "."
+                        ? " The outage is counted to the end of an unsuccessful request; the client's next success came at "
+                                + SimTime.moment(outage.answeredNanos()) + "."
                         : "");
     }
 
@@ -138,7 +147,7 @@ record OutageSentences(Notation say) {
                 : stretch.waits();
         String wait = told.stream()
                 .filter(one -> !isOwnWork(one, stretch))
-.map(one -> waiting(one, stretch, waits == ALL))
+                .map(one -> waiting(one, stretch, waits == ALL))
                 .collect(Collectors.joining("; "));
         String obstacle = new ObstacleSentences(say).all(stretch.obstacles(), obstacles);
         if (wait.isEmpty() || obstacle.isEmpty()) {
@@ -147,48 +156,69 @@ record OutageSentences(Notation say) {
         Path last = told.get(told.size() - 1);
         if (last instanceof Path.Silent) {
             return obstacle + ", and " + wait;
-        } else if (stretch.obstacles().get(0) instanceof Path.Messages some && some.end() == Path.End.LATE && some.fault() == null) {
+        } else if (stretch.obstacles().get(0) instanceof Path.Messages some
+                && some.end() == Path.End.LATE
+                && some.fault() == null) {
             return wait + ", and " + obstacle;
         }
         return wait
-                + (last instanceof Path.Waited || last instanceof Path.Asked
+                + (last instanceof Path.Waited
+                                || last instanceof Path.Asked
                                 || (last instanceof Path.PutOff off
                                         && off.answer() instanceof Response.Redirect to
                                         && to.leader() != null)
                         ? ", but "
-                        : last instanceof Path.Leaderless || stretch.obstacles().get(0) instanceof OutageClaim.TimedOut ? "; " : " while ")
+                        : last instanceof Path.Leaderless
+                                        || stretch.obstacles().get(0)
+                                                instanceof OutageClaim.TimedOut
+                                ? "; "
+                                : " while ")
                 + obstacle;
     }
 
     /** That a node kept a request goes without saying if its slow work comes next. */
     private static boolean isOwnWork(Path wait, Stretch stretch) {
         return wait instanceof Path.Unanswered kept
-                && stretch.obstacles().stream().limit(1).anyMatch(one -> one instanceof Path.SlowWork work && kept.by().equals(List.of(work.node())));
+                && stretch.obstacles().stream()
+                        .limit(1)
+                        .anyMatch(one -> one instanceof Path.SlowWork work
+                                && kept.by().equals(List.of(work.node())));
     }
 
     private String waiting(Path wait, Stretch stretch, boolean dated) {
-        if (wait instanceof Path.Leaderless && wait.untilNanos() - wait.atNanos() == stretch.nanos()) {
+        if (wait instanceof Path.Leaderless
+                && wait.untilNanos() - wait.atNanos() == stretch.nanos()) {
             return "no node led";
         }
         return dated && wait instanceof Path.Waited waited
-                ? say.names(waited.by()) + (waited.by().size() > 1 ? " each waited" : " waited") + ownTimes(waited, stretch) + " for " + waited.what()
+                ? say.names(waited.by()) + (waited.by().size() > 1 ? " each waited" : " waited")
+                        + ownTimes(waited, stretch) + " for " + waited.what()
                 : new PathSentences(say).clause(wait);
     }
 
     /** Empty only if each node waited throughout the stretch. */
     private static String ownTimes(Path.Waited waited, Stretch stretch) {
-        List<Interval> firsts = waited.by().stream().map(node -> waited.times(node).get(0)).toList();
+        List<Interval> firsts =
+                waited.by().stream().map(node -> waited.times(node).get(0)).toList();
         long slackNanos = Math.min(SLACK_NANOS, stretch.nanos() / 10);
         if (waited.spells().size() > firsts.size()) {
-            long firstNanos = firsts.stream().mapToLong(Interval::fromNanos).min().orElseThrow();
-            return (waited.by().stream().allMatch(node -> waited.times(node).size() > 1) ? " repeatedly" : " at times")
-                    + (firstNanos - stretch.atNanos() > slackNanos ? ", from " + SimTime.moment(firstNanos) + " on," : "");
+            long firstNanos =
+                    firsts.stream().mapToLong(Interval::fromNanos).min().orElseThrow();
+            return (waited.by().stream().allMatch(node -> waited.times(node).size() > 1)
+                            ? " repeatedly"
+                            : " at times")
+                    + (firstNanos - stretch.atNanos() > slackNanos
+                            ? ", from " + SimTime.moment(firstNanos) + " on,"
+                            : "");
         }
         String from = ", from " + moments(firsts.stream().map(Interval::fromNanos));
         if (firsts.stream().anyMatch(one -> stretch.untilNanos() - one.toNanos() > slackNanos)) {
-            return from + " until at least " + moments(firsts.stream().map(Interval::toNanos)) + ",";
+            return from + " until at least " + moments(firsts.stream().map(Interval::toNanos))
+                    + ",";
         }
-        return firsts.stream().anyMatch(one -> one.fromNanos() - stretch.atNanos() > slackNanos) ? from + " on," : "";
+        return firsts.stream().anyMatch(one -> one.fromNanos() - stretch.atNanos() > slackNanos)
+                ? from + " on,"
+                : "";
     }
 
     /** One for each node, or one for all. */

@@ -1,23 +1,19 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Claims;
-import dev.anachron.trace.FaultType;
-
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
-
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.builder.StoryBuilder;
-
-import dev.anachron.base.Enumerations;
-import dev.anachron.explain.OutageClaim.Stretch;
+import dev.anachron.trace.FaultType;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Sums up a story about why clients had to wait, or leaders changed. */
 record OutageSummary(Notation say) implements Summary {
@@ -26,23 +22,32 @@ record OutageSummary(Notation say) implements Summary {
     public Optional<String> outcome(List<Claim> story) {
         OutageSentences words = new OutageSentences(say);
         return OutageClaim.Outage.chief(story)
-                .map(chief -> new Claims(story).all( OutageClaim.Outage.class)
+                .map(chief -> new Claims(story)
+                                .all(OutageClaim.Outage.class)
+                                .findFirst()
+                                .filter(first -> first.atNanos() < chief.atNanos())
+                                .map(first -> "besides an earlier outage of "
+                                        + SimTime.length(first.nanos()) + ", ")
+                                .orElse("")
+                        + words.outcome(chief))
+                .or(() -> new Claims(story)
+                        .all(OutageClaim.Elections.class)
                         .findFirst()
-                        .filter(first -> first.atNanos() < chief.atNanos())
-                        .map(first -> "besides an earlier outage of " + SimTime.length(first.nanos()) + ", ")
-                        .orElse("") + words.outcome(chief))
-                .or(() -> new Claims(story).all( OutageClaim.Elections.class).findFirst().map(words::outcome));
+                        .map(words::outcome));
     }
 
     /** A stretch by itself has a cause, too, for the captions of pictures. */
     @Override
     public Optional<String> cause(List<Claim> story) {
         OutageSentences words = new OutageSentences(say);
-        return OutageClaim.Outage.chief(story).map(chief -> chief.stretches().stream()).orElseGet(() -> new Claims(story).all( Stretch.class))
+        return OutageClaim.Outage.chief(story)
+                .map(chief -> chief.stretches().stream())
+                .orElseGet(() -> new Claims(story).all(Stretch.class))
                 .max(Comparator.comparingLong(Stretch::nanos))
                 .map(longest -> cause(longest, story)
                         + trigger(longest.obstacles(), longest.atNanos(), story))
-                .or(() -> new Claims(story).all( OutageClaim.Elections.class)
+                .or(() -> new Claims(story)
+                        .all(OutageClaim.Elections.class)
                         .findFirst()
                         .map(all -> (all.count() > 2 ? "in one case " : "")
                                 + words.clause(all.typical())
@@ -60,13 +65,18 @@ record OutageSummary(Notation say) implements Summary {
                 longest.waits().stream().filter(Path.Waited.class::isInstance).count();
         String second = obstacles.size() > 1 ? "" : second(longest, story);
         boolean timed = obstacles.size() > 1
- && !(obstacles.get(0) instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP)
+                && !(obstacles.get(0) instanceof Path.Messages some
+                        && some.end() == Path.End.GIVEN_UP)
                 && obstacles.stream()
                         .anyMatch(one -> (one instanceof OutageClaim.HeartbeatsWentOn && waits == 0)
                                 || (one instanceof OutageClaim.TimedOut late && late.count() > 1));
         boolean plain = obstacles.stream()
-                .anyMatch(one -> (one instanceof Path.Stopped stopped && stopped.noMajority() && !second.isEmpty())
-                        || (one instanceof OutageClaim.Sides sides && !sides.isMajority(sides.near()) && obstacles.size() > 1));
+                .anyMatch(one -> (one instanceof Path.Stopped stopped
+                                && stopped.noMajority()
+                                && !second.isEmpty())
+                        || (one instanceof OutageClaim.Sides sides
+                                && !sides.isMajority(sides.near())
+                                && obstacles.size() > 1));
         if (waits > 1 && obstacles.size() < 2 && !plain) {
             return words.clause(longest, 2, 1) + second;
         }
@@ -74,7 +84,8 @@ record OutageSummary(Notation say) implements Summary {
     }
 
     private String second(Stretch longest, List<Claim> story) {
-        return OutageClaim.Outage.chief(story).stream().flatMap(OutageSentences::others)
+        return OutageClaim.Outage.chief(story).stream()
+                .flatMap(OutageSentences::others)
                 .findFirst()
                 .map(other -> (other.atNanos() > longest.atNanos() ? "; later " : "; before that, ")
                         + new ObstacleSentences(say).all(other.obstacles(), 1))
@@ -91,19 +102,21 @@ record OutageSummary(Notation say) implements Summary {
                         || one instanceof Path.More
                         || one instanceof OutageClaim.RareHeartbeats
                         || (one instanceof Path.Messages some && some.fault() == null)));
-        List<String> faults = new Claims(story).all( Conclusion.Cause.class)
+        List<String> faults = new Claims(story)
+                .all(Conclusion.Cause.class)
                 .flatMap(cause -> cause.ways().stream())
                 .limit(1)
                 .flatMap(way -> way.faults().stream())
                 .filter(strike -> strike.atNanos() <= atNanos)
-                .filter(strike -> !shown || (strike.description().type() == FaultType.DISK
-                        && new Claims(obstacles).all(Path.Stopped.class).flatMap(stopped -> stopped.down().stream()).anyMatch(strike.description().parties()::contains)))
+                .filter(strike -> !shown
+                        || (strike.description().type() == FaultType.DISK
+                                && new Claims(obstacles)
+                                        .all(Path.Stopped.class)
+                                        .flatMap(stopped -> stopped.down().stream())
+                                        .anyMatch(strike.description().parties()::contains)))
                 .map(Notation::faultAt)
                 .distinct()
                 .toList();
-        return faults.isEmpty()
-                ? ""
-                : ", after " + Enumerations.all(StoryBuilder.last(faults, 2));
+        return faults.isEmpty() ? "" : ", after " + Enumerations.all(StoryBuilder.last(faults, 2));
     }
-
 }

@@ -1,12 +1,11 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Tally;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Tally;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -72,7 +71,13 @@ record PathSentences(Notation say) {
 
     String clause(Path path) {
         if (path instanceof Path.Messages messages) {
-            return (messages.count() == 1 ? "one " : "") + messages(messages, messages.to().stream().filter(messages.by()::contains).count() > 1);
+            return (messages.count() == 1 ? "one " : "")
+                    + messages(
+                            messages,
+                            messages.to().stream()
+                                            .filter(messages.by()::contains)
+                                            .count()
+                                    > 1);
         } else if (path instanceof Path.Refused refused) {
             return refusal(refused) + " (" + refused.why() + ")";
         } else if (path instanceof Path.PutOff answers) {
@@ -91,7 +96,8 @@ record PathSentences(Notation say) {
         } else if (path instanceof Path.Silent silent) {
             return silence(silent);
         } else if (path instanceof Path.Asked asked) {
-            return say.name(asked.client()) + " had asked " + (asked.only() ? "only " : "") + say.names(asked.nodes());
+            return say.name(asked.client()) + " had asked " + (asked.only() ? "only " : "")
+                    + say.names(asked.nodes());
         } else if (path instanceof Path.Stopped stopped) {
             return stopped(stopped);
         } else if (path instanceof Path.SlowWork work) {
@@ -105,9 +111,14 @@ record PathSentences(Notation say) {
 
     /** Continues a number; mutual messages are told without their directions. */
     private String messages(Path.Messages some, boolean mutual) {
-        boolean among = mutual && some.by().size() > 1 && some.end() != Path.End.RECEIVER_DOWN && some.end() != Path.End.RECEIVER_PAUSED;
+        boolean among = mutual
+                && some.by().size() > 1
+                && some.end() != Path.End.RECEIVER_DOWN
+                && some.end() != Path.End.RECEIVER_PAUSED;
         List<NodeId> from = among ? Tally.union(some.by(), some.to()) : some.by();
-        String route = (!among ? " from " : from.size() == 2 ? " in both directions between " : " among ") + say.names(from);
+        String route =
+                (!among ? " from " : from.size() == 2 ? " in both directions between " : " among ")
+                        + say.names(from);
         String to = among ? "" : " to " + say.names(some.to());
         String noun = switch (some.purpose()) {
             case REQUEST -> "request";
@@ -135,22 +146,28 @@ record PathSentences(Notation say) {
                                         : "");
                     case QUEUE_FULL -> to + were + " dropped from a full queue";
                     case HELD -> to + were + " held back";
-                    case LATE ->
-                        to + (some.tookNanos() == 0 ? were + " delayed" : " took " + took);
+                    case LATE -> to + (some.tookNanos() == 0 ? were + " delayed" : " took " + took);
                     case UNDER_WAY ->
                         to + were + " still on " + (one ? "its" : "their") + " way when "
                                 + (one ? "it was" : "they were") + " needed"
                                 + (some.tookNanos() == 0 ? "" : ", and took " + took);
                     case GIVEN_UP -> to + " came when the client had given up";
-                    case IGNORED -> to + " named the new version, but did not make the receiver store it";
+                    case IGNORED ->
+                        to + " named the new version, but did not make the receiver store it";
                 };
     }
 
     private String silence(Path.Silent silent) {
         NodeId asked = silent.asked();
         return say.name(silent.client())
-                + (silent.paused() ? " was paused, and" : asked == null ? "" : ", having asked " + say.name(asked) + " at " + SimTime.moment(silent.atNanos()) + ",")
-                + " sent no further request for " + SimTime.length(silent.untilNanos() - silent.atNanos())
+                + (silent.paused()
+                        ? " was paused, and"
+                        : asked == null
+                                ? ""
+                                : ", having asked " + say.name(asked) + " at "
+                                        + SimTime.moment(silent.atNanos()) + ",")
+                + " sent no further request for "
+                + SimTime.length(silent.untilNanos() - silent.atNanos())
                 + (silent.gaveUp() ? " and then gave up" : "");
     }
 
@@ -158,7 +175,6 @@ record PathSentences(Notation say) {
     private static String each(List<NodeId> nodes) {
         return nodes.size() > 1 ? "each " : "";
     }
-
 
     private String refusal(Path.Refused refused) {
         String nodes = say.names(refused.by()) + (refused.by().size() > 1 ? " each" : "");
@@ -186,7 +202,6 @@ record PathSentences(Notation say) {
         return response instanceof Response.Behind ? "I am behind" : "what you have seen is lost";
     }
 
-
     /** The first slow work, with the other nodes whose work took as long. */
     String work(List<Path.SlowWork> all) {
         Path.SlowWork first = all.get(0);
@@ -199,7 +214,9 @@ record PathSentences(Notation say) {
                 .allMatch(one -> Math.abs(one.nanos() - first.nanos()) < SimTime.MILLI);
         return say.names(nodes) + " " + each(nodes) + "needed " + (equal ? "" : "about ")
                 + SimTime.length(first.nanos())
-                + (first.wrote() ? " for one write to " + (nodes.size() == 1 ? "its disk" : "disk") : " for one piece of work");
+                + (first.wrote()
+                        ? " for one write to " + (nodes.size() == 1 ? "its disk" : "disk")
+                        : " for one piece of work");
     }
 
     private String stopped(Path.Stopped stopped) {
@@ -213,10 +230,12 @@ record PathSentences(Notation say) {
                     + state;
         }
         if (stopped.noMajority()) {
-            return all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")" + state + ", which left no majority";
+            return all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")"
+                    + state + ", which left no majority";
         }
         return stopped.down().isEmpty() || stopped.paused().isEmpty()
                 ? say.names(all) + state
-                : say.names(stopped.down()) + Notation.were(stopped.down().size()) + " down, with " + say.names(stopped.paused()) + " paused";
+                : say.names(stopped.down()) + Notation.were(stopped.down().size()) + " down, with "
+                        + say.names(stopped.paused()) + " paused";
     }
 }

@@ -1,5 +1,9 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
@@ -7,11 +11,6 @@ import dev.anachron.explain.Path;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.Tally;
-
-import dev.anachron.base.Command;
-import dev.anachron.base.NodeId;
-import dev.anachron.base.Value;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -133,8 +132,10 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .map(rule -> ", and " + rule)
                 .orElse("");
         return ruleOfWriter()
-                .or(() -> faults.lowering().map(own -> say.names(own.by()) + " answered early: " + own.why()))
-                .map(rule -> rule + ", and then " + say.name(without.node()) + " took over without the write" + reader)
+                .or(() -> faults.lowering()
+                        .map(own -> say.names(own.by()) + " answered early: " + own.why()))
+                .map(rule -> rule + ", and then " + say.name(without.node())
+                        + " took over without the write" + reader)
                 .or(() -> acknowledged().map(early -> early + ", and then " + tookOver(without)))
                 .orElseGet(() -> say.name(without.node())
                         + " took over with a log that lacked the write" + faults.obstacle());

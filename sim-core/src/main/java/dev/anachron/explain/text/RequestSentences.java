@@ -1,10 +1,8 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Copy;
-
 import dev.anachron.base.Counts;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.explain.Copy;
 import dev.anachron.history.Operation;
 
 /** The sentences about retries, and about the answers that a client counted. */
@@ -27,8 +25,8 @@ record RequestSentences(Notation say) {
                     + say.names(believed.nodes()) + ", and believed " + replies(believed) + ".";
         }
         Copy.Contradicted late = (Copy.Contradicted) claim;
-        return client + " had not waited for the honest " + say.names(late.nodes()) + ", which gave "
-                + answer(operation, late.value()) + ".";
+        return client + " had not waited for the honest " + say.names(late.nodes())
+                + ", which gave " + answer(operation, late.value()) + ".";
     }
 
     static String replies(Copy.Believed believed) {
@@ -40,6 +38,8 @@ record RequestSentences(Notation say) {
     }
 
     private static String answer(Operation operation, Value value) {
-        return operation.isRead() ? Notation.value(operation.command().key(), value) : Value.brief(value);
+        return operation.isRead()
+                ? Notation.value(operation.command().key(), value)
+                : Value.brief(value);
     }
 }

@@ -1,11 +1,10 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
-
-import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.FaultType;

@@ -1,12 +1,11 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Command;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.Step;
-
-import dev.anachron.base.Command;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Znodes;
 

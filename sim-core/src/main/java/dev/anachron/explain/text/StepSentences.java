@@ -1,13 +1,12 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Step;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Disturbance;
@@ -71,7 +70,10 @@ record StepSentences(Notation say) {
         } else if (step instanceof Step.Asked asked) {
             String began = SimTime.moment(operation.invokedNanos());
             NodeId server = asked.server();
-            return client + " asked " + (server == null ? "" : say.name(server) + " ") + (operation.isRead() ? "for " + key : "to " + operation.command().text())
+            return client + " asked " + (server == null ? "" : say.name(server) + " ")
+                    + (operation.isRead()
+                            ? "for " + key
+                            : "to " + operation.command().text())
                     + (began.equals(SimTime.moment(asked.atNanos()))
                             ? ""
                             : ", in " + (operation.isRead() ? "a read" : "an operation")
@@ -110,8 +112,9 @@ record StepSentences(Notation say) {
             return done.number() > 0
                     ? "T" + done.number() + " (" + client + ") committed at "
                             + say.name(done.server()) + ": " + operation.value().text() + "."
-                    : client + " got " + Value.brief(operation.value()) + " from " + say.name(done.server())
-                            + " for its " + operation.command().text() + ".";
+                    : client + " got " + Value.brief(operation.value()) + " from "
+                            + say.name(done.server()) + " for its "
+                            + operation.command().text() + ".";
         }
         return client + " was told that " + operation.command().text()
                 + (operation.value().equals(Value.of(false))
@@ -138,7 +141,10 @@ record StepSentences(Notation say) {
     private String answered(Step.Answered answered, Operation operation) {
         String server = say.name(answered.server());
         if (!operation.isRead()) {
-            return server + (operation.command().answers() ? " answered " + Value.brief(operation.value()) + "." : " answered that it was done.");
+            return server
+                    + (operation.command().answers()
+                            ? " answered " + Value.brief(operation.value()) + "."
+                            : " answered that it was done.");
         }
         String answer = "that " + operation.command().key() + " had no value";
         if (found(operation)) {

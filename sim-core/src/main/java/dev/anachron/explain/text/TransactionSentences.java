@@ -1,14 +1,9 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.TransactionClaim.Unvoted;
-
-import dev.anachron.explain.transaction.LostCommitStory;
-import dev.anachron.explain.TransactionClaim;
-import dev.anachron.explain.transaction.TransactionCycle;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.AbortCount;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.explain.TransactionClaim.CommittedTwice;
@@ -28,6 +23,9 @@ import dev.anachron.explain.TransactionClaim.SplitSnapshot;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Unchecked;
 import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.explain.TransactionClaim.Unvoted;
+import dev.anachron.explain.transaction.LostCommitStory;
+import dev.anachron.explain.transaction.TransactionCycle;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.spi.internal.TransactionStep.Abandoned;
@@ -103,7 +101,9 @@ final class TransactionSentences {
             return "So there was a deadlock: " + waits(deadlock)
                     + (isDistributed(deadlock)
                             ? ". No node saw the whole cycle, so only a time-out ended it"
- : isGivenUp(deadlock) ? ". No node broke it before a client gave up" : "");
+                            : isGivenUp(deadlock)
+                                    ? ". No node broke it before a client gave up"
+                                    : "");
         } else if (claim instanceof Blocked blocked) {
             return "So " + blocked(blocked) + ": " + obstacle(blocked);
         } else if (claim instanceof OwnWait own) {
@@ -122,7 +122,8 @@ final class TransactionSentences {
     }
 
     String unvoted(Unvoted claim) {
-        return Counts.of(claim.attempts(), "attempt") + " of " + say.name(claim.abort().operation().client()) + " got no further than the vote";
+        return Counts.of(claim.attempts(), "attempt") + " of "
+                + say.name(claim.abort().operation().client()) + " got no further than the vote";
     }
 
     String undelivered(Undelivered lost) {
@@ -178,7 +179,8 @@ final class TransactionSentences {
                             : "with an earlier timestamp than " + writer + "'s commit");
         }
         String meanwhile = missed.write().entry().isBefore(missed.read().entry())
-                ? ", so " + reader + " did not wait for " + writer + " to commit its write of " + key
+                ? ", so " + reader + " did not wait for " + writer + " to commit its write of "
+                        + key
                 : ", so " + writer + " could write " + key + " before " + reader + " ended";
         return switch (((Executed) missed.read().step()).guard()) {
             case SHORT_LOCK -> reader + " released its read lock right after the read" + meanwhile;
@@ -289,7 +291,8 @@ final class TransactionSentences {
     }
 
     static boolean isGivenUp(Deadlock deadlock) {
-        return deadlock.end().step() instanceof Aborted abort && abort.ground() == TransactionStep.Ground.GIVEN_UP;
+        return deadlock.end().step() instanceof Aborted abort
+                && abort.ground() == TransactionStep.Ground.GIVEN_UP;
     }
 
     static boolean isDistributed(Deadlock deadlock) {
@@ -316,7 +319,8 @@ final class TransactionSentences {
                 ? ""
                 : stop.change() == ProcessChanged.Change.PAUSED ? " was paused" : " had crashed";
         if (step instanceof Voted) {
-            return "in two-phase commit " + steps.node(blocked.holder()) + " had voted for " + holder
+            return "in two-phase commit " + steps.node(blocked.holder()) + " had voted for "
+                    + holder
                     + " and could not unlock without the decision"
                     + (stop == null
                             ? ""

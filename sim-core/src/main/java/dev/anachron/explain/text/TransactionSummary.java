@@ -1,17 +1,12 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.explain.Claims;
-
-import dev.anachron.explain.TransactionClaim.Unvoted;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.transaction.TransactionCycle;
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.TransactionClaim.AbortCount;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.explain.TransactionClaim.CommittedTwice;
@@ -29,6 +24,8 @@ import dev.anachron.explain.TransactionClaim.SplitSnapshot;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Unchecked;
 import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.explain.TransactionClaim.Unvoted;
+import dev.anachron.explain.transaction.TransactionCycle;
 import dev.anachron.spi.internal.TransactionStep.Aborted;
 
 import java.util.Comparator;
@@ -58,7 +55,7 @@ final class TransactionSummary implements Summary {
                                 deadlock.end(), " in a deadlock" + waited(deadlock), story)))
                 .or(() -> last(story, Blocked.class).map(words::blocked))
                 .or(() -> last(story, OwnWait.class).map(words::waited))
-.or(() -> last(story, Unvoted.class).map(words::unvoted))
+                .or(() -> last(story, Unvoted.class).map(words::unvoted))
                 .or(() -> abort(story).map(abort -> aborted(abort, "", story)));
     }
 
@@ -90,11 +87,17 @@ final class TransactionSummary implements Summary {
                         .map(deadlock -> TransactionSentences.waits(deadlock)
                                 + (TransactionSentences.isDistributed(deadlock)
                                         ? ", on different nodes"
- : TransactionSentences.isGivenUp(deadlock) ? ", until a client gave up" : "")))
+                                        : TransactionSentences.isGivenUp(deadlock)
+                                                ? ", until a client gave up"
+                                                : "")))
                 .or(() -> last(story, Blocked.class).map(blocked -> obstacle(blocked, story)))
                 .or(() -> last(story, OwnWait.class).map(TransactionSentences::sleep))
-                .or(() -> last(story, Unvoted.class).map(any -> TransactionSentences.EVERY_VOTE + ", but "
-                        + last(story, Undelivered.class).map(words::undelivered).orElse("not all came in time") + faults(story)))
+                .or(() -> last(story, Unvoted.class)
+                        .map(any -> TransactionSentences.EVERY_VOTE + ", but "
+                                + last(story, Undelivered.class)
+                                        .map(words::undelivered)
+                                        .orElse("not all came in time")
+                                + faults(story)))
                 .or(() -> abort(story).map(abort -> steps.ground(abort) + faults(story)));
     }
 
@@ -175,7 +178,8 @@ final class TransactionSummary implements Summary {
     }
 
     private static Optional<Took> abort(List<Claim> story) {
-        return new Claims(story).all(Took.class)
+        return new Claims(story)
+                .all(Took.class)
                 .filter(took -> took.entry().is(Aborted.class))
                 .findFirst();
     }

@@ -1,10 +1,9 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.HeldVersion;
 import dev.anachron.explain.Stamp;
-
-import dev.anachron.base.NodeId;
 
 import java.util.List;
 
@@ -42,7 +41,9 @@ record VersionSentences(Notation say) {
         return say.name(stamp.node()) + " gave " + write(stamp) + " the " + noun(stamp) + " "
                 + stamp.text(stamp)
                 + (!stamp.byClock()
-                        ? (isAboveSlowClock(stamp) ? "; its clock, which was " + stamp.error() + ", showed even less." : ".")
+                        ? (isAboveSlowClock(stamp)
+                                ? "; its clock, which was " + stamp.error() + ", showed even less."
+                                : ".")
                         : " by its clock"
                                 + (stamp.errorNanos() == 0
                                         ? "."
@@ -50,8 +51,10 @@ record VersionSentences(Notation say) {
     }
 
     private static boolean isAboveSlowClock(Stamp stamp) {
-        return stamp.isTime() && stamp.errorNanos() < 0
-                && stamp.atNanos() + stamp.errorNanos() < stamp.version().position() * stamp.unitNanos();
+        return stamp.isTime()
+                && stamp.errorNanos() < 0
+                && stamp.atNanos() + stamp.errorNanos()
+                        < stamp.version().position() * stamp.unitNanos();
     }
 
     private String outnumbered(Copy.Outnumbered lost, Stamp winner, Stamp loser) {
@@ -61,7 +64,8 @@ record VersionSentences(Notation say) {
                 + write(loser)
                 + (winner.version().position() == loser.version().position()
                         ? ": both had the " + noun(winner) + " " + winner.text(winner)
-                        : ": the greater " + noun(winner) + " wins, and " + winner.text(loser) + " is greater than " + loser.text(winner))
+                        : ": the greater " + noun(winner) + " wins, and " + winner.text(loser)
+                                + " is greater than " + loser.text(winner))
                 + ".";
     }
 

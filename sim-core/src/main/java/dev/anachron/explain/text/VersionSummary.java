@@ -1,5 +1,8 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
@@ -8,10 +11,6 @@ import dev.anachron.explain.Path;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.copy.VersionConflicts;
-
-import dev.anachron.base.Command;
-import dev.anachron.base.NodeId;
-import dev.anachron.base.Value;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
 

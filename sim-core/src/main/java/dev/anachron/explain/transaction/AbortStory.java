@@ -1,14 +1,10 @@
 package dev.anachron.explain.transaction;
 
 import dev.anachron.base.NodeId;
-
-import dev.anachron.spi.internal.TransactionStep.Voted;
-
-import dev.anachron.explain.TransactionClaim.Unvoted;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.TransactionClaim.AbortCount;
 import dev.anachron.explain.TransactionClaim.Deadlock;
+import dev.anachron.explain.TransactionClaim.Unvoted;
 import dev.anachron.spi.internal.TransactionStep.Abandoned;
 import dev.anachron.spi.internal.TransactionStep.Aborted;
 import dev.anachron.spi.internal.TransactionStep.Compared;
@@ -18,6 +14,7 @@ import dev.anachron.spi.internal.TransactionStep.Prepared;
 import dev.anachron.spi.internal.TransactionStep.Slept;
 import dev.anachron.spi.internal.TransactionStep.Snapshot;
 import dev.anachron.spi.internal.TransactionStep.Victim;
+import dev.anachron.spi.internal.TransactionStep.Voted;
 import dev.anachron.spi.internal.TransactionStep.Waited;
 import dev.anachron.trace.JournalEntry;
 
@@ -106,11 +103,14 @@ final class AbortStory {
         List<JournalEntry> aborts = own.stream()
                 .filter(one -> one.first(Prepared.class).isPresent())
                 .flatMap(one -> one.all(Aborted.class))
-                .filter(abort -> ground(abort) == Ground.TIME_OUT || ground(abort) == Ground.GIVEN_UP)
+                .filter(abort ->
+                        ground(abort) == Ground.TIME_OUT || ground(abort) == Ground.GIVEN_UP)
                 .sorted(Comparator.comparingInt(JournalEntry::index))
                 .dropWhile(abort -> !missedVotes(abort))
                 .toList();
-        long nanos = aborts.stream().mapToLong(abort -> abort.atNanos() - prepare(abort).atNanos()).sum();
+        long nanos = aborts.stream()
+                .mapToLong(abort -> abort.atNanos() - prepare(abort).atNanos())
+                .sum();
         if (aborts.isEmpty() || 2 * nanos < waitedNanos) {
             return false;
         }
@@ -132,9 +132,15 @@ final class AbortStory {
 
     private boolean missedVotes(JournalEntry abort) {
         List<NodeId> awaited = ((Aborted) abort.step()).awaited();
-        return ground(abort) == Ground.TIME_OUT && !awaited.isEmpty()
-                && steps.index.attempt(abort).all(Voted.class).filter(vote -> vote.isBefore(abort))
-                        .map(JournalEntry::node).toList().containsAll(awaited);
+        return ground(abort) == Ground.TIME_OUT
+                && !awaited.isEmpty()
+                && steps.index
+                        .attempt(abort)
+                        .all(Voted.class)
+                        .filter(vote -> vote.isBefore(abort))
+                        .map(JournalEntry::node)
+                        .toList()
+                        .containsAll(awaited);
     }
 
     private void tellDeadlock(List<JournalEntry> waits, JournalEntry end) {

@@ -1,7 +1,5 @@
 package dev.anachron.explain.transaction;
 
-import dev.anachron.check.measure.Waits;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -129,9 +127,10 @@ final class BlockingStory {
         tellOne(queue);
     }
 
-
     private Optional<ProcessChanged> stop(Queue queue, JournalEntry obstacle) {
-        return coordinator(queue.holder(), obstacle).map(node -> steps.run.timeline().stop(node, queue.middleNanos())).map(Span::began);
+        return coordinator(queue.holder(), obstacle)
+                .map(node -> steps.run.timeline().stop(node, queue.middleNanos()))
+                .map(Span::began);
     }
 
     private void tellOne(Queue queue) {

@@ -77,7 +77,9 @@ record LockWaits(TransactionIndex index, Dossier run) {
                     .toList();
         }
         Ground ground = ((Aborted) end.step()).ground();
-        return ground == Ground.TIME_OUT || ground == Ground.GIVEN_UP ? cycle(attempt, end) : List.of();
+        return ground == Ground.TIME_OUT || ground == Ground.GIVEN_UP
+                ? cycle(attempt, end)
+                : List.of();
     }
 
     private List<JournalEntry> cycle(TransactionAttempt start, JournalEntry end) {

@@ -142,8 +142,11 @@ public record LostCommitStory(TransactionSteps steps) {
                 .filter(one -> one.committed() && one.writes().findAny().isPresent())
                 .limit(2)
                 .toList();
-        List<JournalEntry> commits = both.stream().flatMap(TransactionAttempt::commits)
-                .sorted(Comparator.comparingInt(JournalEntry::index)).limit(2).toList();
+        List<JournalEntry> commits = both.stream()
+                .flatMap(TransactionAttempt::commits)
+                .sorted(Comparator.comparingInt(JournalEntry::index))
+                .limit(2)
+                .toList();
         if (commits.size() < 2) {
             return false;
         }

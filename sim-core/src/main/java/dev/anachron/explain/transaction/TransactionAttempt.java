@@ -42,8 +42,12 @@ final class TransactionAttempt {
 
     /** A copy of its request can run and commit again under the same name. */
     Stream<JournalEntry> commits() {
-        return commit().stream().flatMap(first -> Stream.concat(Stream.of(first),
-                all(Committed.class).filter(again -> writes().anyMatch(write -> first.isBefore(write) && write.isBefore(again)))));
+        return commit().stream()
+                .flatMap(first -> Stream.concat(
+                        Stream.of(first),
+                        all(Committed.class)
+                                .filter(again -> writes().anyMatch(write ->
+                                        first.isBefore(write) && write.isBefore(again)))));
     }
 
     boolean committed() {

@@ -1,8 +1,7 @@
 package dev.anachron.explain.transaction;
 
-import dev.anachron.explain.TransactionClaim;
-
 import dev.anachron.base.Action;
+import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.Dependency;
 import dev.anachron.spi.internal.TransactionStep.Committed;
 import dev.anachron.spi.internal.TransactionStep.Executed;

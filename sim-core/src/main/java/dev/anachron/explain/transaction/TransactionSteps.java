@@ -1,17 +1,16 @@
 package dev.anachron.explain.transaction;
 
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim.GaveUp;
 import dev.anachron.explain.TransactionClaim.Named;
 import dev.anachron.explain.TransactionClaim.Retried;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.internal.TransactionStep.Committed;
 import dev.anachron.spi.internal.TransactionStep.Prepared;
@@ -57,7 +56,6 @@ final class TransactionSteps {
     void tell(JournalEntry entry) {
         told.put(entry.index(), entry);
     }
-
 
     /** Tells all of these steps or none. Earlier offers go first. */
     void offer(Stream<JournalEntry> entries) {

@@ -1,9 +1,5 @@
 package dev.anachron.explain.transaction;
 
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.evidence.Proofs;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Checkers;
@@ -13,7 +9,10 @@ import dev.anachron.check.measure.MissingMoney;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.txn.Balances;
 import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim.OwnWait;
+import dev.anachron.explain.evidence.Proofs;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.internal.TransactionStep.Applied;
 import dev.anachron.spi.internal.TransactionStep.CommitWait;
@@ -27,7 +26,6 @@ import dev.anachron.trace.JournalEntry;
 import dev.anachron.trace.Storm;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

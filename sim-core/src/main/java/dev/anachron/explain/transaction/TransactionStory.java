@@ -2,28 +2,24 @@ package dev.anachron.explain.transaction;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.Value;
-
-import java.util.ArrayList;
-import java.util.stream.Stream;
-
-import dev.anachron.spi.Fact.Progress.Stage;
-
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.copy.WorkloadStory;
-
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim.Named;
 import dev.anachron.explain.TransactionClaim.Reported;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.WorkloadStory;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.trace.TraceEvent.Noted;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The story of transactions that no journal has: the steps that their nodes noted. Its verdict is its conclusion. */
 public final class TransactionStory {
@@ -32,17 +28,25 @@ public final class TransactionStory {
     public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
         Dossier run = story.part;
         Map<String, Operation> byName = TransactionNames.of(run.history());
-        List<Operation> involved = Stream.concat(blamed.stream(), overdrawer(blamed, byName)).distinct().toList();
+        List<Operation> involved = Stream.concat(blamed.stream(), overdrawer(blamed, byName))
+                .distinct()
+                .toList();
         involved.forEach(operation -> TransactionNumbers.of(run).of(operation.id()));
- List<Reported> steps = new ArrayList<>();
+        List<Reported> steps = new ArrayList<>();
         for (Noted noted : run.trace().events().noted(Fact.Progress.class)) {
             Operation operation = byName.get(name(noted));
             if (operation != null && involved.contains(operation)) {
-                steps.add(new Reported(new Named(TransactionNumbers.of(run).of(operation.id()), operation), noted));
+                steps.add(new Reported(
+                        new Named(TransactionNumbers.of(run).of(operation.id()), operation),
+                        noted));
             }
         }
         for (Operation operation : involved) {
-            steps.removeAll(otherAttempts(steps.stream().filter(step -> step.operation().equals(operation)).toList(), involved));
+            steps.removeAll(otherAttempts(
+                    steps.stream()
+                            .filter(step -> step.operation().equals(operation))
+                            .toList(),
+                    involved));
         }
         steps.forEach(story::add);
         steps.forEach(step -> story.goBackFrom(step.noted()));
@@ -59,9 +63,12 @@ public final class TransactionStory {
     }
 
     /** The transfer behind the overdrawn account that a single read saw. */
-    private static Stream<Operation> overdrawer(List<Operation> blamed, Map<String, Operation> byName) {
+    private static Stream<Operation> overdrawer(
+            List<Operation> blamed, Map<String, Operation> byName) {
         return actions(blamed.get(0))
-                .filter(seen -> blamed.size() == 1 && seen.value() instanceof Value.Int balance && balance.number() < 0)
+                .filter(seen -> blamed.size() == 1
+                        && seen.value() instanceof Value.Int balance
+                        && balance.number() < 0)
                 .flatMap(seen -> Stream.ofNullable(byName.get(TransactionNames.writer(seen))))
                 .limit(1);
     }
@@ -69,16 +76,20 @@ public final class TransactionStory {
     /** The steps of a transaction up to its last abort; but those after it, if another one read an aborted write. */
     private static List<Reported> otherAttempts(List<Reported> own, List<Operation> involved) {
         int retry = own.size();
-        while (retry > 0 && ((Fact.Progress) own.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
+        while (retry > 0
+                && ((Fact.Progress) own.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
             retry--;
         }
         if (retry == 0 || retry == own.size() || !own.get(0).operation().ok()) {
             return List.of();
         }
         Reported first = own.get(0);
-        boolean seen = involved.stream().flatMap(TransactionStory::actions)
+        boolean seen = involved.stream()
+                .flatMap(TransactionStory::actions)
                 .anyMatch(read -> TransactionNames.writer(read).equals(name(first.noted()))
-                        && actions(first.operation()).noneMatch(write -> write.kind().writes() && write.writer().equals(read.writer())));
+                        && actions(first.operation())
+                                .noneMatch(write -> write.kind().writes()
+                                        && write.writer().equals(read.writer())));
         return seen ? own.subList(retry, own.size()) : own.subList(0, retry);
     }
 
@@ -88,6 +99,8 @@ public final class TransactionStory {
     }
 
     private static Stream<Action> actions(Operation operation) {
-        return operation.value() instanceof Value.Actions done ? done.actions().stream() : Stream.empty();
+        return operation.value() instanceof Value.Actions done
+                ? done.actions().stream()
+                : Stream.empty();
     }
 }

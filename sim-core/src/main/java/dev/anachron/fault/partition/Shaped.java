@@ -40,6 +40,7 @@ public record Shaped(String shape) implements Fault {
     @Override
     public Strike inject(World world) {
         Shape.Parts shape = of(this.shape).parts(world.nodes(), world.random());
-        return Cut.ofGroups(Cut.inject(world, shape.cut(), shape.text(), world.nodes()), shape.label());
+        return Cut.ofGroups(
+                Cut.inject(world, shape.cut(), shape.text(), world.nodes()), shape.label());
     }
 }

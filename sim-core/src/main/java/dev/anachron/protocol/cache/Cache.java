@@ -1,7 +1,5 @@
 package dev.anachron.protocol.cache;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -28,6 +26,7 @@ import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

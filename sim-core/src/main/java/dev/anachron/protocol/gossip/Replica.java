@@ -1,7 +1,5 @@
 package dev.anachron.protocol.gossip;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -27,6 +25,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -107,7 +106,10 @@ final class Replica implements Node {
         String key = command.key();
         Own same = latest.get(request.client());
         if (out.keepsLog()) {
-            RuleLog.note(out, request.client(), "shared changes only by gossip, every " + SimTime.length(everyNanos));
+            RuleLog.note(
+                    out,
+                    request.client(),
+                    "shared changes only by gossip, every " + SimTime.length(everyNanos));
         }
         if (command.readsOnly()) {
             Version version = kept.newest(key);

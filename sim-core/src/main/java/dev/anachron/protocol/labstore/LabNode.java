@@ -1,7 +1,5 @@
 package dev.anachron.protocol.labstore;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -29,6 +27,7 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -243,7 +242,10 @@ final class LabNode implements Node {
                 command instanceof Command.Delete && !repairs.contains(Repair.DELETES_ARE_SENT);
         data = forgets ? data.without(command.key()) : data.after(command, version);
         if (forgets) {
-            RuleLog.note(out, request.client(), "sent the others only its remaining data, and no deletions");
+            RuleLog.note(
+                    out,
+                    request.client(),
+                    "sent the others only its remaining data, and no deletions");
         }
         Value after = data.get(command.key()).value();
         out.note(new Fact.Written(version, request.client(), command, after, madeOf));

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.lock;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -22,6 +20,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -178,8 +177,13 @@ final class LockService implements Node {
             hold.given = true;
             out.note(new Fact.Lease(hold.lock, hold.client, hold.token, Change.GIVEN));
             if (out.keepsLog()) {
-                RuleLog.note(out, hold.client, "gave leases of " + SimTime.length(leaseNanos)
-                        + (LockProtocol.goesByWallClock(context) ? " by its wall clock" : ""));
+                RuleLog.note(
+                        out,
+                        hold.client,
+                        "gave leases of " + SimTime.length(leaseNanos)
+                                + (LockProtocol.goesByWallClock(context)
+                                        ? " by its wall clock"
+                                        : ""));
             }
         }
         Request request = hold.waiting;

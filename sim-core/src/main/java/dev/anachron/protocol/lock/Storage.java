@@ -1,7 +1,5 @@
 package dev.anachron.protocol.lock;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -19,6 +17,7 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -108,8 +107,12 @@ final class Storage implements Node {
     }
 
     private void change(Request request, Outbox out) {
-        RuleLog.note(out, request.client(), LockProtocol.fences(context)
-                ? "had seen no newer token yet" : "checked no tokens (no fencing)");
+        RuleLog.note(
+                out,
+                request.client(),
+                LockProtocol.fences(context)
+                        ? "had seen no newer token yet"
+                        : "checked no tokens (no fencing)");
         changes++;
         Version version = new Version(EPOCH, changes);
         Command command = request.command();

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.multiprimary;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -26,6 +24,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,7 +117,10 @@ final class Primary implements Node {
             take(change, out);
             sayIfLost(request.client(), change, out);
             if (command.answers()) {
-                RuleLog.note(out, request.client(), "decided from its own copy, without waiting for the other primaries");
+                RuleLog.note(
+                        out,
+                        request.client(),
+                        "decided from its own copy, without waiting for the other primaries");
             }
             context.peers().forEach(peer -> out.send(peer, new Changes(List.of(change))));
             answer(request, change, out);

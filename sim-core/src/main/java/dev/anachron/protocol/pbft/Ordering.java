@@ -1,7 +1,5 @@
 package dev.anachron.protocol.pbft;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.pbft.PbftDurable.Prepared;
@@ -12,6 +10,7 @@ import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.internal.RuleLog;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -186,11 +185,17 @@ final class Ordering {
 
     private void explainDecision(long commits, Outbox out) {
         if (commits < rules.quorum()) {
-            RuleLog.note(out, replica.self(), "decided as soon as the request was prepared, with " + commits + " of the " + rules.quorum()
-                    + " commits that make it outlast a view change");
+            RuleLog.note(
+                    out,
+                    replica.self(),
+                    "decided as soon as the request was prepared, with " + commits + " of the "
+                            + rules.quorum() + " commits that make it outlast a view change");
         } else if (2 * rules.quorum() <= rules.replicas() + rules.liars()) {
-            RuleLog.note(out, replica.self(), "took " + rules.quorum() + " of the " + rules.replicas()
-                    + " replicas for a quorum, so two quorums need not share an honest one");
+            RuleLog.note(
+                    out,
+                    replica.self(),
+                    "took " + rules.quorum() + " of the " + rules.replicas()
+                            + " replicas for a quorum, so two quorums need not share an honest one");
         }
     }
 

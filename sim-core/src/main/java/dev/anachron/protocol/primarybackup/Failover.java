@@ -1,7 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Promise;
@@ -12,6 +10,7 @@ import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.TakeOver;
 import dev.anachron.protocol.primarybackup.Role.Candidate;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.internal.RuleLog;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,7 +39,10 @@ final class Failover {
             return;
         }
         if (replica.rules.failover() == Rules.Failover.ALONE) {
-            RuleLog.note(out, replica.self(), "no longer heard the primary, and promoted itself without asking another node");
+            RuleLog.note(
+                    out,
+                    replica.self(),
+                    "no longer heard the primary, and promoted itself without asking another node");
             lead(replica.epoch() + 1, out);
             return;
         }
@@ -89,7 +91,10 @@ final class Failover {
 
     private void promote(Candidate candidate, NodeId chosen, Outbox out) {
         if (replica.has(Bug.PROMOTE_LONGEST_LOG)) {
-            RuleLog.note(out, chosen, "chose the longest log for promotion, whatever the epoch of its last entry");
+            RuleLog.note(
+                    out,
+                    chosen,
+                    "chose the longest log for promotion, whatever the epoch of its last entry");
         }
         if (chosen.equals(replica.self())) {
             lead(candidate.epoch(), out);

@@ -109,7 +109,9 @@ final class Reasons {
                     to -> to.word(
                             "it was a backup, and without failover it never took over by itself"));
         } else if (replica.rules.failover() == Rules.Failover.WATCHERS) {
-            out.refuses(request.client(), to -> to.value("it was a backup, which only " + watchers() + " could promote"));
+            out.refuses(
+                    request.client(),
+                    to -> to.value("it was a backup, which only " + watchers() + " could promote"));
         }
     }
 

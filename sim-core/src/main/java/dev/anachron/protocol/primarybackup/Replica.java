@@ -1,7 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -16,6 +14,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionStore;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -321,7 +320,10 @@ final class Replica {
             if (request != null && session != null && session.serial() == request.serial()) {
                 reasons.acknowledges(primary, out);
                 if (rules.waitsFor() == Rules.Wait.ASYNC && primary.size() > 0) {
-                    RuleLog.note(out, request.client(), "answered without waiting for a backup (asynchronous replication)");
+                    RuleLog.note(
+                            out,
+                            request.client(),
+                            "answered without waiting for a backup (asynchronous replication)");
                 }
                 answer(request, session, out);
             }

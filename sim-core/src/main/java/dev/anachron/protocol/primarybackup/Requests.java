@@ -1,11 +1,9 @@
 package dev.anachron.protocol.primarybackup;
 
-import dev.anachron.spi.internal.RuleLog;
-import dev.anachron.base.SimTime;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.primarybackup.Role.Backup;
 import dev.anachron.spi.ConsistencyLevel;
@@ -15,6 +13,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionStore;
 import dev.anachron.spi.Store;
+import dev.anachron.spi.internal.RuleLog;
 
 /**
  * The requests of clients: the primary serves changes and strong reads, any node serves other
@@ -154,11 +153,23 @@ final class Requests {
     private void noteRule(Request read, Outbox out) {
         long applied = replica.applied().position();
         if (read.atLeast().position() > applied) {
-            RuleLog.note(out, read.client(), "compared the session's token with the furthest entry that it had received, not with what it had applied");
+            RuleLog.note(
+                    out,
+                    read.client(),
+                    "compared the session's token with the furthest entry that it had received, not with what it had applied");
         } else if (!replica.log.has(read.atLeast())) {
-            RuleLog.note(out, read.client(), "compared the session's token by its position alone, without its epoch");
-        } else if (replica.role() instanceof Backup && replica.rules.replayNanos() > 0 && applied < replica.log.lastPosition()) {
-            RuleLog.note(out, read.client(), "was set to execute each entry only " + SimTime.length(replica.rules.replayNanos()) + " after receiving it");
+            RuleLog.note(
+                    out,
+                    read.client(),
+                    "compared the session's token by its position alone, without its epoch");
+        } else if (replica.role() instanceof Backup
+                && replica.rules.replayNanos() > 0
+                && applied < replica.log.lastPosition()) {
+            RuleLog.note(
+                    out,
+                    read.client(),
+                    "was set to execute each entry only "
+                            + SimTime.length(replica.rules.replayNanos()) + " after receiving it");
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -23,6 +21,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -240,7 +239,10 @@ final class Watcher implements Node {
         NodeId chosen = choose();
         if (chosen != null) {
             if (rules.promotes() == Rules.Promotes.FIRST) {
-                RuleLog.note(out, chosen, "promoted the first replica that it heard, without comparing logs");
+                RuleLog.note(
+                        out,
+                        chosen,
+                        "promoted the first replica that it heard, without comparing logs");
             }
             NodeId old = primary;
             follow(agreedEpoch, chosen, out);

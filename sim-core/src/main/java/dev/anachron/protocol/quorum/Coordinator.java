@@ -1,7 +1,5 @@
 package dev.anachron.protocol.quorum;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -23,6 +21,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
 import java.util.Map;
@@ -205,7 +204,10 @@ final class Coordinator {
                 version, round.request.client(), command, value, newest.changed()));
         List<NodeId> chosen = chosen(round.replicas, rules.writesTo(), need);
         if (chosen.size() < round.replicas.size()) {
-            RuleLog.note(out, round.ticket.client(), "sent each write only to a write quorum, not to all replicas");
+            RuleLog.note(
+                    out,
+                    round.ticket.client(),
+                    "sent each write only to a write quorum, not to all replicas");
         }
         if (!chosen.contains(context.self())) {
             replica.remember(

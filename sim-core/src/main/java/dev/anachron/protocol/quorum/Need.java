@@ -61,7 +61,8 @@ record Need(List<Share> shares) {
             List<NodeId> among =
                     replicas.stream().filter(share.among()::contains).toList();
             boolean all = share.count() == among.size() && among.size() > 2;
-            parts.add((all ? "all " : "") + share.count() + " of the replicas (" + NodeId.list(among) + ")");
+            parts.add((all ? "all " : "") + share.count() + " of the replicas ("
+                    + NodeId.list(among) + ")");
         }
         return String.join(" and ", parts);
     }

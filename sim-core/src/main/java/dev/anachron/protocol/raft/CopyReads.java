@@ -1,7 +1,5 @@
 package dev.anachron.protocol.raft;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.raft.RaftMessage.AppendEntries;
@@ -10,6 +8,7 @@ import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.internal.RuleLog;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +74,10 @@ final class CopyReads {
     private void answer(Request request, Outbox out) {
         Version seen = request.atLeast();
         if (isComparable(seen) && seen.epoch() != server.log.termAt(seen.position())) {
-            RuleLog.note(out, request.client(), "compared the session's token by its index alone, without its term");
+            RuleLog.note(
+                    out,
+                    request.client(),
+                    "compared the session's token by its index alone, without its term");
         }
         if (request.level().equals(ConsistencyLevel.BOUNDED)) {
             onBoundedRead(request, out);

@@ -390,8 +390,10 @@ final class Server {
 
     /** Whether it is back at the first members for lack of those of its snapshot. */
     boolean hasForgottenMembers() {
-        return !rules.snapshotsHoldMembers() && snapshot != null
-                && configurationIndex <= log.base().position() && members().equals(firstMembers);
+        return !rules.snapshotsHoldMembers()
+                && snapshot != null
+                && configurationIndex <= log.base().position()
+                && members().equals(firstMembers);
     }
 
     /** The configuration as of an entry of the log. */

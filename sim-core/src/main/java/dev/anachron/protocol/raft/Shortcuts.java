@@ -1,11 +1,11 @@
 package dev.anachron.protocol.raft;
 
-import java.util.List;
 import dev.anachron.base.NodeId;
+import dev.anachron.protocol.raft.LogEntry.Configuration;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.RuleLog;
 
-import dev.anachron.protocol.raft.LogEntry.Configuration;
+import java.util.List;
 
 /** Says where a leader acts on less than Raft demands, for stories. Nothing here changes a run. */
 final class Shortcuts {
@@ -16,8 +16,11 @@ final class Shortcuts {
         if (2 * grants.size() == members.size()) {
             RuleLog.note(out, server.self(), "took exactly half of the votes for a majority");
         } else if (server.hasForgottenMembers()) {
-            RuleLog.note(out, server.self(), "counted votes among the first members (" + NodeId.list(members)
-                    + "), since its snapshot kept no changes of members");
+            RuleLog.note(
+                    out,
+                    server.self(),
+                    "counted votes among the first members (" + NodeId.list(members)
+                            + "), since its snapshot kept no changes of members");
         }
     }
 
@@ -28,23 +31,39 @@ final class Shortcuts {
             return;
         }
         if (old.size() - kept + next.members().size() - kept > 1) {
-            RuleLog.note(out, server.self(), "changed several members in one step, so a majority of the old ones ("
-                    + NodeId.list(old) + ") was no longer needed");
+            RuleLog.note(
+                    out,
+                    server.self(),
+                    "changed several members in one step, so a majority of the old ones ("
+                            + NodeId.list(old) + ") was no longer needed");
         } else if (!server.hasCommittedOwnTerm()) {
-            RuleLog.note(out, server.self(), "changed the members before it had committed an entry of its own term");
+            RuleLog.note(
+                    out,
+                    server.self(),
+                    "changed the members before it had committed an entry of its own term");
         }
     }
 
     /** For a read that a round of heartbeats has confirmed, directly or through a lease. */
     static void ofRead(Server server, Leader leader, NodeId client, boolean leased, Outbox out) {
         if (leased && leader.hasSentTimeoutNow) {
-            RuleLog.note(out, client, "still used its lease after it had told another node to take over");
+            RuleLog.note(
+                    out,
+                    client,
+                    "still used its lease after it had told another node to take over");
         } else if (leader.foreignRound > 0 && leader.foreignRound >= leader.rounds.acknowledged()) {
-            RuleLog.note(out, client, "took a follower's answer to a message of an earlier term for the confirmation of its current heartbeats");
+            RuleLog.note(
+                    out,
+                    client,
+                    "took a follower's answer to a message of an earlier term for the confirmation of its current heartbeats");
         } else if (leased && server.rules.has(Bug.LEASE_FROM_ANSWER)) {
-            RuleLog.note(out, client, "counted its lease from the arrival of the answers, not from the sending of its heartbeats");
+            RuleLog.note(
+                    out,
+                    client,
+                    "counted its lease from the arrival of the answers, not from the sending of its heartbeats");
         } else if (leased && server.rules.has(Bug.ACKNOWLEDGE_ANY_ROUND)) {
-            RuleLog.note(out, client, "renewed its lease on any answer, even one to an older heartbeat");
+            RuleLog.note(
+                    out, client, "renewed its lease on any answer, even one to an older heartbeat");
         }
     }
 }

@@ -164,6 +164,7 @@ final class Reasons {
     private String quorum() {
         return peer.rules.followersNeeded(peer.context) < peer.context.majority()
                 ? "a majority"
-                : peer.rules.followersNeeded(peer.context) + " followers (it did not count itself towards the majority)";
+                : peer.rules.followersNeeded(peer.context)
+                        + " followers (it did not count itself towards the majority)";
     }
 }

@@ -1,12 +1,11 @@
 package dev.anachron.protocol.zab;
 
-import dev.anachron.spi.internal.RuleLog;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.zab.Role.Following;
 import dev.anachron.protocol.zab.ZabMessage.Ack;
 import dev.anachron.protocol.zab.ZabMessage.NewLeader;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.internal.RuleLog;
 
 /** Phase 2: a quorum accepts the leader's history, and thereby commits it. */
 final class Synchronization {
@@ -34,7 +33,10 @@ final class Synchronization {
     /** {@link Bug#NO_DISCOVERY}. */
     void skip(Leading leading, Outbox out) {
         leading.epoch = peer.currentEpoch() + 1;
-        RuleLog.note(out, peer.self(), "took the epoch after its own last one, without asking a majority for theirs");
+        RuleLog.note(
+                out,
+                peer.self(),
+                "took the epoch after its own last one, without asking a majority for theirs");
         peer.enterEpoch(leading.epoch, out);
         broadcast.begin(leading, out);
     }

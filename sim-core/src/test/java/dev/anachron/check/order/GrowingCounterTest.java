@@ -93,7 +93,8 @@ class GrowingCounterTest {
         add(few, 1, 2);
         read(few, 1, 5);
         assertThat(reason(few))
-                .isEqualTo("c1 read x → 5, but the additions that it can include make only 2. [0, 1]");
+                .isEqualTo(
+                        "c1 read x → 5, but the additions that it can include make only 2. [0, 1]");
         List<Operation> many = new ArrayList<>();
         add(many, 1, 2);
         add(many, 1, 3);

@@ -1,9 +1,5 @@
 package dev.anachron.explain.coordination;
 
-import dev.anachron.explain.story.Explanation;
-import dev.anachron.explain.text.Narrator;
-import dev.anachron.explain.Stories;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Description;
@@ -16,6 +12,9 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.explain.Stories;
+import dev.anachron.explain.story.Explanation;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.History;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Lease.Change;

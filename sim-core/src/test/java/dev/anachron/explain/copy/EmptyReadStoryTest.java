@@ -1,9 +1,5 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.text.Narrator;
-import dev.anachron.explain.builder.StoryBuilder;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
@@ -11,6 +7,9 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.EmptyReads;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.text.Narrator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 

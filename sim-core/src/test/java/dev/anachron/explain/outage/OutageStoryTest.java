@@ -1,7 +1,5 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.explain.Stories;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
@@ -9,6 +7,7 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.explain.Stories;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

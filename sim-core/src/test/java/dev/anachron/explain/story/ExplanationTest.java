@@ -1,8 +1,5 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.explain.Causes;
-import dev.anachron.explain.Stories;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
@@ -20,6 +17,8 @@ import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.check.lock.TokenOrder;
 import dev.anachron.check.session.MonotonicReads;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.FaultType;

@@ -1,10 +1,9 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.Value;
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.Dependency;
 import dev.anachron.explain.TransactionClaim.GaveUp;
@@ -198,7 +197,8 @@ final class CellSentences {
     }
 
     static String undelivered(TransactionClaim.Undelivered lost) {
-        return (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " lost: " + lost.message().from() + " → " + lost.message().to();
+        return (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " lost: "
+                + lost.message().from() + " → " + lost.message().to();
     }
 
     static String forgotten(TransactionClaim.Forgotten lost) {
@@ -214,7 +214,8 @@ final class CellSentences {
     private static String brief(Value value) {
         if (value instanceof Value.Listing list && list.values().size() > 2) {
             int size = list.values().size();
-            return "[ … " + list.values().get(size - 2).text() + " " + list.values().get(size - 1).text() + " ]";
+            return "[ … " + list.values().get(size - 2).text() + " "
+                    + list.values().get(size - 1).text() + " ]";
         }
         return Action.brief(value);
     }

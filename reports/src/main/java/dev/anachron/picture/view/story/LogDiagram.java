@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.story;
 
 import dev.anachron.base.Counts;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
@@ -147,7 +146,9 @@ final class LogDiagram {
         List<String> all = table.faults();
         for (int shown = all.size(); shown > 0; shown--) {
             String text = "Before: " + String.join("; ", all.subList(0, shown))
-                    + (shown == all.size() ? "" : "; " + Counts.of(all.size() - shown, "more fault"));
+                    + (shown == all.size()
+                            ? ""
+                            : "; " + Counts.of(all.size() - shown, "more fault"));
             List<String> lines = TextWidth.lines(text, PLAIN, panel - PADDING, CAPTION_LINES);
             if (lines.size() <= FAULT_LINES || shown == 1) {
                 return lines;
@@ -170,7 +171,8 @@ final class LogDiagram {
         if (!faults.isEmpty()) {
             canvas.box(
                     new Style.Paint(Role.FAULT, Pen.PALE),
-                    new Box(x, y + 3, panel, faults.size() * LINE + 2), String.join("; ", table.faults()));
+                    new Box(x, y + 3, panel, faults.size() * LINE + 2),
+                    String.join("; ", table.faults()));
             write(faults, PLAIN, x + MARGIN, y);
         }
         y += (faultLines + 1) * LINE + MARGIN;
@@ -206,11 +208,19 @@ final class LogDiagram {
                             : new Style.Paint(cell.colour(), Pen.THIN),
                     box,
                     "");
-            centre(PLAIN.width(cell.text()) + 1 <= box.width() ? cell.text() : cell.brief(), PLAIN, cell.column(), x, base);
+            centre(
+                    PLAIN.width(cell.text()) + 1 <= box.width() ? cell.text() : cell.brief(),
+                    PLAIN,
+                    cell.column(),
+                    x,
+                    base);
         }
         double end = edges[edges.length - 1];
         if (row.more()) {
-            canvas.box(new Style.Paint(Role.FAINT, Pen.PALE), new Box(x + end + 1.5, top + 2, PADDING / 2, rowHeight - 4), "further entries");
+            canvas.box(
+                    new Style.Paint(Role.FAINT, Pen.PALE),
+                    new Box(x + end + 1.5, top + 2, PADDING / 2, rowHeight - 4),
+                    "further entries");
         }
         if (!row.state().isEmpty() && end + LINE + look.width(row.state()) <= panel + 1) {
             canvas.text(look, Anchor.START, x + end + LINE, base, row.state());

@@ -1,7 +1,5 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.GeneralsClaim;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.explain.Claim;
@@ -19,10 +17,11 @@ import dev.anachron.explain.ConsensusClaim.Reported;
 import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.Copy;
+import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
+import dev.anachron.explain.evidence.Contents;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 

@@ -1,15 +1,8 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.trace.FaultType;
-
-import dev.anachron.base.MemberList;
-
-import dev.anachron.explain.evidence.NodeFacts;
-
-import java.util.Comparator;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
+import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -27,14 +20,16 @@ import dev.anachron.explain.ConsensusClaim.Miscounted;
 import dev.anachron.explain.ConsensusClaim.Proposed;
 import dev.anachron.explain.ConsensusClaim.Reported;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.Copy;
-import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.Step;
+import dev.anachron.explain.evidence.Contents;
+import dev.anachron.explain.evidence.NodeFacts;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.model.Role;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
@@ -43,9 +38,9 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -93,12 +88,13 @@ final class LogTables {
                 .orElse(0L);
         this.election = story.all(Decision.class)
                 .filter(one -> one instanceof VotedTwice
-                        || (one instanceof Elected elected && elected.lacked() == null && part.trace().events().hasNoted(Fact.Voted.class)))
+                        || (one instanceof Elected elected
+                                && elected.lacked() == null
+                                && part.trace().events().hasNoted(Fact.Voted.class)))
                 .findFirst()
                 .map(one -> NodeFacts.epoch(one.noted()))
                 .orElse(-1L);
     }
-
 
     String legend() {
         if (election >= 0) {
@@ -162,8 +158,11 @@ final class LogTables {
                                 : step instanceof Step.Processes some
                                         && some.fault() == strike.fault()
                                         && some.atNanos() == strike.atNanos()))
-                .sorted(Comparator.comparing(strike -> strike.description().type() != FaultType.DISK && !strike.description().lies()))
-.map(strike -> strike.description().label()).distinct().toList();
+                .sorted(Comparator.comparing(strike -> strike.description().type() != FaultType.DISK
+                        && !strike.description().lies()))
+                .map(strike -> strike.description().label())
+                .distinct()
+                .toList();
     }
 
     private List<LogTable.Row> rows(Claim step) {
@@ -213,11 +212,8 @@ final class LogTables {
     }
 
     private List<LogTable.Cell> votes(List<Noted> own) {
-        List<NodeId> candidates = own.stream()
-                .map(NodeFacts::candidate)
-                .distinct()
-                .limit(2)
-                .toList();
+        List<NodeId> candidates =
+                own.stream().map(NodeFacts::candidate).distinct().limit(2).toList();
         return candidates.stream()
                 .map(one -> new LogTable.Cell(
                         candidates.indexOf(one), "for " + one, one.name(), colour(one), false))
@@ -234,7 +230,8 @@ final class LogTables {
                 .map(noted -> (Fact.Accepted) noted.fact())
                 .map(last -> new LogTable.Cell(
                         0,
-                        era + " " + text(last.proposal(), last.value()), text(last.proposal(), last.value()),
+                        era + " " + text(last.proposal(), last.value()),
+                        text(last.proposal(), last.value()),
                         colour(last.value()),
                         own.stream()
                                 .anyMatch(noted -> noted.fact() instanceof Fact.Chosen chosen
@@ -254,7 +251,8 @@ final class LogTables {
                         column,
                         index == position
                                 ? text(entry.entry(), entry.content())
-                                : Long.toString(epoch), Long.toString(epoch),
+                                : Long.toString(epoch),
+                        Long.toString(epoch),
                         colour(epoch),
                         index <= Math.max(log.committed(), log.applied().position())));
             } else if (index <= log.base().position()) {
@@ -287,8 +285,8 @@ final class LogTables {
         if (acts && step instanceof Forgot forgot) {
             return forgot.saved() ? "saved" : "unsaved";
         } else if (acts && step instanceof Committed) {
- return "commits";
- } else if (acts && step instanceof BrokePromise broke) {
+            return "commits";
+        } else if (acts && step instanceof BrokePromise broke) {
             return "promised " + broke.ballot();
         } else if (acts && step instanceof ConsensusClaim.Reported) {
             return story.first(Proposed.class)

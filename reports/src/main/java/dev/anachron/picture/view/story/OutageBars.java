@@ -72,7 +72,9 @@ final class OutageBars {
     private void addCandidacy(RoleSpan role) {
         Map.Entry<Long, Bar> before = bars.lowerEntry(role.fromNanos());
         long fromNanos = role.fromNanos();
-        if (before != null && before.getValue().role == Role.FAINT && before.getValue().toNanos == fromNanos) {
+        if (before != null
+                && before.getValue().role == Role.FAINT
+                && before.getValue().toNanos == fromNanos) {
             fromNanos = before.getKey();
             bars.remove(fromNanos);
         }

@@ -197,7 +197,9 @@ final class OutageDiagram {
                                 strike.toNanos(),
                                 Role.FAULT,
                                 List.of(
-                                        "network cut: " + Counts.of(sides.near().size(), "running node") + " above, " + sides.far().size() + " below",
+                                        "network cut: "
+                                                + Counts.of(sides.near().size(), "running node")
+                                                + " above, " + sides.far().size() + " below",
                                         "network cut")),
                         cutY));
     }
@@ -205,7 +207,10 @@ final class OutageDiagram {
     private void drawBar(OutageBars.Bar bar, double y) {
         Box box = scale.box(bar.fromNanos(), bar.toNanos(), 0, y - BAR / 2, BAR);
         // Only its words say what a faint bar is.
-        if (box.width() < (bar.role() == Role.FAINT ? TEXT.width(bar.texts().get(bar.texts().size() - 1)) + 8 : 1)) {
+        if (box.width()
+                < (bar.role() == Role.FAINT
+                        ? TEXT.width(bar.texts().get(bar.texts().size() - 1)) + 8
+                        : 1)) {
             return;
         }
         boolean dark = bar.role() == Role.LEADER || bar.role() == Role.VIOLATION;

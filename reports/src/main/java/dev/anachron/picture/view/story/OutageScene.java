@@ -1,18 +1,16 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.outage.OutageStory;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
+import dev.anachron.explain.outage.OutageStory;
 import dev.anachron.explain.outage.WaitStories;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
@@ -48,20 +46,36 @@ record OutageScene(
     static Optional<OutageScene> of(Dossier run, List<Claim> story) {
         Narrator narrator = new Narrator(run);
         return OutageClaim.Outage.chief(story)
-                .map(outage -> new OutageScene(part(run, outage.shard()), story, new Interval(outage.fromNanos(), outage.atNanos()), outage.client(),
-                        outage.stretches().stream().map(one -> episode(one, outage.stretches(), narrator)).toList()))
+                .map(outage -> new OutageScene(
+                        part(run, outage.shard()),
+                        story,
+                        new Interval(outage.fromNanos(), outage.atNanos()),
+                        outage.client(),
+                        outage.stretches().stream()
+                                .map(one -> episode(one, outage.stretches(), narrator))
+                                .toList()))
                 .or(() -> ofElections(run, story, narrator));
     }
 
-    private static Episode episode(OutageClaim.Stretch stretch, List<OutageClaim.Stretch> all, Narrator narrator) {
+    private static Episode episode(
+            OutageClaim.Stretch stretch, List<OutageClaim.Stretch> all, Narrator narrator) {
         // Obstacles that stay the same are told once.
         boolean repeats = !stretch.waits().isEmpty()
-                && all.subList(0, all.indexOf(stretch)).stream().anyMatch(one -> OutageStory.gists(one.obstacles()).equals(OutageStory.gists(stretch.obstacles())));
-        return new Episode(new Interval(stretch.atNanos(), stretch.untilNanos()), stretch.claims().toList(),
-                "Here " + (repeats ? narrator.clauses(stretch.waits()) : narrator.cause(List.of(stretch)).orElse("")) + ".");
+                && all.subList(0, all.indexOf(stretch)).stream()
+                        .anyMatch(one -> OutageStory.gists(one.obstacles())
+                                .equals(OutageStory.gists(stretch.obstacles())));
+        return new Episode(
+                new Interval(stretch.atNanos(), stretch.untilNanos()),
+                stretch.claims().toList(),
+                "Here "
+                        + (repeats
+                                ? narrator.clauses(stretch.waits())
+                                : narrator.cause(List.of(stretch)).orElse(""))
+                        + ".");
     }
 
-    private static Optional<OutageScene> ofElections(Dossier run, List<Claim> story, Narrator narrator) {
+    private static Optional<OutageScene> ofElections(
+            Dossier run, List<Claim> story, Narrator narrator) {
         List<Episode> episodes = new ArrayList<>();
         for (Claim claim : story) {
             if (claim instanceof OutageClaim.LeaderLost lost) {
@@ -75,7 +89,7 @@ record OutageScene(
                         Stream.concat(Stream.of(claim), lost.obstacles().stream())
                                 .toList(),
                         narrator.sentence(lost).text()));
-            
+
             } else if (claim instanceof OutageClaim.Elections all) {
                 return Optional.of(new OutageScene(
                         part(run, all.shard()),
@@ -162,7 +176,8 @@ record OutageScene(
         return (far
                         ? Stream.concat(
                                 nodes,
-                                sides().stream().flatMap(sides -> sides.farClients().stream())
+                                sides().stream()
+                                        .flatMap(sides -> sides.farClients().stream())
                                         .limit(1))
                         : Stream.concat(Stream.ofNullable(client), nodes))
                 .toList();

@@ -1,10 +1,8 @@
 package dev.anachron.picture.view.story;
 
 import dev.anachron.base.NodeId;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.explain.TransactionClaim.Forgotten;
@@ -13,6 +11,7 @@ import dev.anachron.explain.TransactionClaim.OfTransaction;
 import dev.anachron.explain.TransactionClaim.SkewedSnapshot;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
@@ -172,7 +171,8 @@ final class Schedule {
                     || claim instanceof Step.Fault
                     || claim instanceof Step.Processes
                     || claim instanceof Step.Clock
-                    || claim instanceof Undelivered || claim instanceof Forgotten) {
+                    || claim instanceof Undelivered
+                    || claim instanceof Forgotten) {
                 if (staggered
                         || last == null
                         || !isCell(last)
@@ -217,11 +217,23 @@ final class Schedule {
 
     private void band(Claim claim, Box row) {
         if (claim instanceof Undelivered lost) {
-            band(CellSentences.undelivered(lost), Role.VIOLATION, List.of(lost.message().to()), row);
+            band(
+                    CellSentences.undelivered(lost),
+                    Role.VIOLATION,
+                    List.of(lost.message().to()),
+                    row);
         } else if (claim instanceof Forgotten lost) {
-            band(CellSentences.forgotten(lost), Role.VIOLATION, List.of(lost.write().entry().node()), row);
+            band(
+                    CellSentences.forgotten(lost),
+                    Role.VIOLATION,
+                    List.of(lost.write().entry().node()),
+                    row);
         } else {
-            band(fitting(claim, row), Role.FAULT, claim instanceof Step.Processes some ? some.nodes() : List.of(), row);
+            band(
+                    fitting(claim, row),
+                    Role.FAULT,
+                    claim instanceof Step.Processes some ? some.nodes() : List.of(),
+                    row);
         }
     }
 
@@ -235,12 +247,17 @@ final class Schedule {
         } else if (claim instanceof Step.Clock wrong) {
             texts.add("wrong clock of " + wrong.clock().node());
         }
-        return texts.stream().filter(text -> TEXT.width(text) + 12 <= row.width()).findFirst().orElse(texts.get(0));
+        return texts.stream()
+                .filter(text -> TEXT.width(text) + 12 <= row.width())
+                .findFirst()
+                .orElse(texts.get(0));
     }
 
     /** A fault or a loss spans all columns, unless it fits the column of its one node. */
     private void band(String text, Role role, List<NodeId> nodes, Box row) {
-        int own = distributed != null && nodes.size() == 1 ? columns.indexOf(name(distributed) + " at " + nodes.get(0)) : -1;
+        int own = distributed != null && nodes.size() == 1
+                ? columns.indexOf(name(distributed) + " at " + nodes.get(0))
+                : -1;
         Box column = own < 0 ? row : box(own, row.y(), row.height());
         Box box = TEXT.width(text) + 12 <= column.width() ? column : row;
         canvas.box(new Style.Paint(role, Pen.PALE), box, text);

@@ -8,12 +8,9 @@ import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Undelivered;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Box;
-import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.spi.internal.TransactionStep.Applied;
 import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
@@ -88,7 +85,6 @@ record ScheduleArrows(Canvas canvas, Map<Took, Box> boxes) {
                 .filter(one -> one.entry().isBefore(took.entry()) && fits.test(one.entry()))
                 .reduce((one, later) -> later);
     }
-
 
     private void arrow(Took source, Took target, Role role) {
         Box from = box(source);

@@ -2,10 +2,10 @@ package dev.anachron.picture.view.story;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.Deadlock;
 import dev.anachron.explain.TransactionClaim.NoSerialOrder;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;

@@ -94,7 +94,9 @@ final class FaultLabels {
     static String text(Film film, Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
         return name(film, fault)
-                + (length == 0 || fault.type() == FaultType.DELAY || fault.type() == FaultType.CLOCK ? "" : " for " + span(length));
+                + (length == 0 || fault.type() == FaultType.DELAY || fault.type() == FaultType.CLOCK
+                        ? ""
+                        : " for " + span(length));
     }
 
     /** {@code 4 s}, {@code 1.5 s}, {@code 14 ms}. */

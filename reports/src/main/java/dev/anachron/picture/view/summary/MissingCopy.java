@@ -53,8 +53,10 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged) {
                 .or(() -> records.held(party, keyEvents.key(), atNanos, Long.MAX_VALUE).stream()
                         .filter(held -> held.version().equals(change.version()))
                         .findFirst()
-                        .map(held -> name + (logged ? " stays unexecuted for " : " comes ")
-                                + FaultLabels.span(held.fromNanos() - atNanos) + (logged ? " more" : " later")))
+                        .map(held -> name
+                                + (logged ? " stays unexecuted for " : " comes ")
+                                + FaultLabels.span(held.fromNanos() - atNanos)
+                                + (logged ? " more" : " later")))
                 .orElse("");
     }
 

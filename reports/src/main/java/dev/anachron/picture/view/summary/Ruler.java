@@ -1,7 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import java.util.BitSet;
-
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
@@ -14,6 +12,7 @@ import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /** Draws on an axis that has the whole run. */
