@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -28,7 +28,7 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
 
     /** The parts that are not short, in order. */
     List<Interval> find() {
-        SortedSet<Long> cuts = new TreeSet<>();
+        NavigableSet<Long> cuts = new TreeSet<>();
         for (Span<FaultChanged> strike : story.timeline().faults()) {
             if (story.causes.needs(strike.began())) {
                 addEnds(strike, cuts);
@@ -75,7 +75,7 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
     }
 
     /** Another operation may wait for something else although nothing has changed, so only the first one counts. */
-    private void addChangesOfReason(SortedSet<Long> cuts) {
+    private void addChangesOfReason(NavigableSet<Long> cuts) {
         long returnedNanos = story.part.history().operations().stream()
                 .filter(one ->
                         one.client().equals(client) && one.returnedNanos() > outage.fromNanos())
