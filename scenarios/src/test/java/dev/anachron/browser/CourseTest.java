@@ -54,17 +54,14 @@ class CourseTest {
             + " () => { anachron.marked = () => new Promise(() => {}); })";
 
     private static final String DRAWING_ON_SCREEN = """
-            () => Array.from(document.querySelectorAll('#' + Anachron.stage.film.anchor + ' canvas'))
-              .some(drawing => {
-                const box = drawing.getBoundingClientRect();
-                if (getComputedStyle(drawing).visibility !== 'visible'
-                    || box.height === 0 || box.top < 0 || box.bottom > innerHeight) {
-                  return false;
-                }
-                const copy = new OffscreenCanvas(64, 64).getContext('2d');
-                copy.drawImage(drawing, 0, 0, 64, 64);
-                return new Set(copy.getImageData(0, 0, 64, 64).data).size > 2;
-              })""";
+            () => {
+              const parties = document.querySelectorAll('#' + Anachron.stage.film.anchor + ' .cluster [data-party]');
+              return parties.length > 0 && Array.from(parties).every(party => {
+                const box = party.getBoundingClientRect();
+                return getComputedStyle(party).visibility === 'visible'
+                  && box.height > 0 && box.top >= 0 && box.bottom <= innerHeight;
+              });
+            }""";
 
     private static final String IN_SIGHT = """
             one => {
