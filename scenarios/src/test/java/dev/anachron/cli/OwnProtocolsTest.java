@@ -73,7 +73,7 @@ class OwnProtocolsTest {
         assertThat(anachron("blame", scenario.toString()))
                 .as("its command can be repeated")
                 .isZero();
-        assertThat(said).contains("needed    partition n1 c1 | n2 c2");
+        assertThat(said).contains("needed    partition of n1 and c1 from n2 and c2");
     }
 
     @Test
