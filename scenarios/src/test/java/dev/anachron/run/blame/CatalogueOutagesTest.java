@@ -105,19 +105,19 @@ class CatalogueOutagesTest {
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource(delimiter = '|', textBlock = """
                     patroni-lock       | lock                 | it had no lease, since no majority of the watchers had confirmed it
-                    kafka-kip-966      | in-sync              | k1, k2 and k3 each waited for a replica fit to promote
+                    kafka-kip-966      | in-sync              | k1, k2 and k3 each waited repeatedly, from 6.912 s on, for a replica fit to promote
                     dns-ttl            | origin-down          | but origin was down
                     generals           | disloyal-commander   | after it had last decided on retreat
-                    lock-queue         | create-again         | c2 waited for
+                    lock-queue         | create-again         | c2 waited, from 1.268 s on, for the deletion
                     power-cut-unsynced | leader-keeps-power   | n2 and n3 each refused the AppendEntries of n1
                     mixed-versions     | half-upgraded        | c refused the PreVote of a (it ignored pre-votes for a term before its own)
                     pre-vote-rules     | restart-timer        | a, c and d each waited for its election time-out, which each request of e started again
                     pre-vote-rules     | refuse-for-old-leader | b refused the PreVote of a (it still took a for the leader
                     split-vote         | equal                | it had already voted for itself in that term
                     leaseholder        | lease-apart          | messages from n1 to n3 were lost in the partition
-                    add-before-remove  | add-first            | n1 waited for a majority to store the entry
-                    dead-server-cleanup | cleanup             | n3 waited for the votes of a majority of the voters (n1 and n3)
-                    two-sentinels      | two-machines         | s2 waited for a majority of the watchers (s1 and s2)
+                    add-before-remove  | add-first            | n1 waited repeatedly, from 9.131 s on, for a majority to store the entry
+                    dead-server-cleanup | cleanup             | n3 waited repeatedly for the votes of a majority of the voters (n1 and n3)
+                    two-sentinels      | two-machines         | s2 waited, from 4.236 s on, for a majority of the watchers (s1 and s2)
                     metadata-storm     | impatient            | metadata was busy with requests that clients had already repeated
                     roblox-2021        | slow-log             | n1 and n2 each needed 2 s for one write to disk
                     arbiter            | with-arbiter         | which the arbiter a could not do

@@ -48,7 +48,7 @@ class OutagesTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
             | crash: [n1, n2]                      | (n1 and n2) were down | no node led
-            | partition: { from: [n2, n3], to: n1 } | AppendReply messages from n2 and n3 | n1 waited for a majority
+            | partition: { from: [n2, n3], to: n1 } | AppendReply messages from n2 and n3 | n1 waited repeatedly, from 2.037 s on, for a majority
             | loss: { share: 100%, from: c1 }       | Messages from c1 got through again. | requests from c1 to n1, n2 and n3 were lost
             , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to disk      | each needed 801 ms for one write
             , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk          | n1 needed 4.96 s for one write

@@ -74,7 +74,7 @@ class ReasonsTest {
                         "faults=[{ at: 3s, for: 8s, crash: [n4, n5] }]"))
                 .contains(" got no answer from b for 8.1")
                 .contains(
-                        "; n6 waited for the votes of a majority, but 2 of the 3 nodes (n4 and n5) were down");
+                        "; n6 waited, from 3.184 s on, for the votes of a majority, but 2 of the 3 nodes (n4 and n5) were down");
     }
 
     @ParameterizedTest(name = "{1}")
@@ -95,7 +95,7 @@ class ReasonsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             { at: 3s, crash: [r1, s1, s2] } | r1, s1 and s2 were down
-            { at: 3s, crash: [r1, r2] }     | waited for a replica to promote in place of r1, but heard none
+            { at: 3s, crash: [r1, r2] }     | waited repeatedly, from 4.055 s on, for a replica to promote in place of r1, but heard none
             { at: 2s, partition: { links: [s1-s2, s1-s3, s2-s3] } }, { at: 3s, crash: r1 } | Missed messages from s3 to s1 and s2 were lost in the partition
             { at: 2s, partition: { links: [s1-r2, s2-r2, s3-r2] } }, { at: 3s, crash: r1 } | Ping messages from s1, s2 and s3 to r2 were lost in the partition
             """)

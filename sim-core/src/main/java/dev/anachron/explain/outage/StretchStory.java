@@ -182,6 +182,9 @@ final class StretchStory {
                         && !story.causes.known())) {
             return -1;
         } else if (from.equals(client) || to.equals(client)) {
+            if (some.end() == Path.End.LATE && isRedirectedToWaitingLeader()) {
+                return 5;
+            }
             return waits.stream()
                             .anyMatch(one ->
                                     one instanceof Path.Waited || one instanceof Path.Refused)
@@ -198,6 +201,12 @@ final class StretchStory {
         return asked.contains(from) || asked.contains(to)
                 ? 4
                 : some.fault() != null && (story.causes.known() || obstacles.isEmpty()) ? 5 : -1;
+    }
+
+    /** Then the requests did arrive, and what the leader lacked says more. */
+    private boolean isRedirectedToWaitingLeader() {
+        return waits.stream().anyMatch(Path.PutOff.class::isInstance)
+                && !finder.waitingLeaders().isEmpty();
     }
 
     private boolean lacksMajority() {
