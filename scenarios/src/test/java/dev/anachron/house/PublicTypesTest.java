@@ -62,7 +62,8 @@ class PublicTypesTest {
                 .importPackages("dev.anachron")) {
             String name =
                     found.getName().substring("dev.anachron.".length()).replace('$', '.') + ".";
-            if (name.startsWith("spi.internal.") || listed.stream().noneMatch(part -> name.startsWith(part + "."))) {
+            if (name.startsWith("spi.internal.")
+                    || listed.stream().noneMatch(part -> name.startsWith(part + "."))) {
                 continue;
             }
             Class<?> type = found.reflect();
