@@ -116,7 +116,7 @@ public sealed interface OutageClaim extends Claim {
         }
     }
 
-    /** The clocks by which nodes measure time-outs had the wrong speed; see {@link ClockLine#driftPpb}. */
+    /** The clocks by which nodes measure time-outs had the wrong speed, in parts per billion. */
     record TimerDrift(long atNanos, long untilNanos, List<NodeId> nodes, long driftPpb)
             implements OutageClaim {}
 
