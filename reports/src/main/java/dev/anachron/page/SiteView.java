@@ -39,7 +39,7 @@ public record SiteView(
     /** The file of the index. */
     public static final String INDEX = "index.html";
 
-    /** Stands for "12 lessons" in the name of a course, since a site may have only some of them. */
+    /** Is replaced by a count such as "12 lessons" in the name of a course, since a site may have only some of them. */
     private static final String LESSONS = "{lessons}";
 
     /** How much scenarios ask of their readers, the least first. */

@@ -55,7 +55,7 @@ class EveryClaimIsCheckedTest {
             "jam-and-flood",
             "retried-command");
 
-    /** This sample stands for users' protocols, which keep no journal of transactions. */
+    /** This sample is told without its journal, since users' protocols keep none. */
     private static final String WITHOUT_JOURNAL = "fuzzy-read";
 
     private static final int OF_A_KIND_IN_A_RUN = 6;

@@ -27,7 +27,7 @@ public final class Deflate {
         void between(int line, int fromX, int toX);
     }
 
-    /** The same, for a caller who would otherwise have to read all pixels again. */
+    /** The same, and reports the changes, so that the pixels need not be read again. */
     public static byte[] picture(int[] pixels, int width, Changes changes) {
         PixelRuns runs = new PixelRuns(pixels, width, changes);
         return zlib(runs.packed(), runs.checksum());

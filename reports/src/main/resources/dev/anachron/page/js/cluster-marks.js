@@ -69,7 +69,7 @@
       return { from, to, condition: this.network.condition(a, b), route: this.routes.route(from, to) };
     }
 
-    /** @return {!Array<!ClusterLink>} all but those that a partition's line stands for */
+    /** @return {!Array<!ClusterLink>} all but those that are drawn as a partition's line */
     allLinks() {
       return this.nodes.flatMap(node => Array.from(this.layout.cards.keys())
         .filter(other => (other > node || !this.nodes.includes(other)) && !this.routes.areApart(node, other))

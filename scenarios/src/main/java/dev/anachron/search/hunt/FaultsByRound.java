@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses faults separately for each round of a protocol, which begins when a node stands or is elected: whom that node reaches, who
+ * Chooses faults separately for each round of a protocol, which begins with a candidacy or an election of a node: whom that node reaches, who
  * follows it, and in which later round its messages arrive or return. So each round leaves work half done for the next (Drăgoi
  * and others, "Testing consensus implementations using communication closure", OOPSLA 2020).
  */

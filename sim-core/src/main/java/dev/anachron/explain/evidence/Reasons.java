@@ -8,10 +8,9 @@ import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sums up the reasons that nodes gave for refusing or waiting. */
+/** Turns the reasons of nodes into claims, and sums up their refusals. */
 public final class Reasons {
     private final List<Path.Refused> refusals = new ArrayList<>();
-    private final List<Path.Waited> waits = new ArrayList<>();
 
     /** The reasons for refusals and waits from one moment to another. */
     public static List<Reason> between(Trace trace, long fromNanos, long toNanos) {
@@ -31,11 +30,8 @@ public final class Reasons {
     }
 
     public void add(Reason reason, String type) {
-        Path claim = claim(reason, type);
-        if (claim instanceof Path.Refused refused) {
+        if (claim(reason, type) instanceof Path.Refused refused) {
             refusals.add(refused);
-        } else {
-            waits.add((Path.Waited) claim);
         }
     }
 
@@ -51,10 +47,5 @@ public final class Reasons {
         List<Path.Refused> byNode =
                 Tally.sum(byReason, one -> List.of(one.by(), one.type()), Path.Refused::plus);
         return Tally.sum(byNode, one -> List.of(one.type(), one.why()), Path.Refused::plus);
-    }
-
-    /** The most frequent first. */
-    List<Path.Waited> waits() {
-        return Tally.sum(waits, Path.Waited::what, Path.Waited::plus);
     }
 }

@@ -86,7 +86,7 @@ final class OutageArrows {
                 ? "answers"
                 : some.types().size() == 1 ? some.types().get(0) : "messages";
         // With several senders and receivers, a claim does not say which pairs it is about; one
-        // sender stands for all.
+        // sender is drawn.
         add(
                 some.by().get(0),
                 some.to(),

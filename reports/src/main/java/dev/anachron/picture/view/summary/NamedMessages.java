@@ -79,7 +79,7 @@ record NamedMessages(KeyEvents keyEvents) {
         return keyEvents.messages().delivery(delivered.number()).stream();
     }
 
-    /** One message to each receiver stands for all that a claim counts. */
+    /** Of the messages that a claim counts, one to each receiver is drawn. */
     private Optional<DrawnMessage> first(Path.Messages some, NodeId receiver) {
         boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL)
                 .contains(some.end());

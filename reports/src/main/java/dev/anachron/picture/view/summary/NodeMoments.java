@@ -108,7 +108,7 @@ final class NodeMoments {
                                 && (atNanos > firstNanos || reign.toNanos() > firstNanos));
     }
 
-    /** The last loss of the change stands for all. */
+    /** Only the last loss of the change is drawn. */
     private void addLoss() {
         Optional<Moment> loss = keyEvents.claims().stream()
                 .filter(claim -> claim instanceof Copy.Gone || claim instanceof Copy.Replaced)

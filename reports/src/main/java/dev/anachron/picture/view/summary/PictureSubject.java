@@ -55,7 +55,7 @@ public record PictureSubject(
                 kind, FilmRecords.NONE, FilmRecords.NONE, 0, "", List.of(), silences);
     }
 
-    /** Whether it is one operation that stands for many, without an error. */
+    /** Whether it is a typical operation, without an error. */
     boolean isTypical() {
         return wrong < 0 && missed >= 0;
     }
