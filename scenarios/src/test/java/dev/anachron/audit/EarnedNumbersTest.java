@@ -44,6 +44,7 @@ class EarnedNumbersTest {
             text-only-on-replicas    | base            | lost-writes     | 14    | 14
             failures-in-a-row        | base            | unavailable-for | 2200  | 2220
             failures-in-a-row        | base            | stale-reads     | 7     | 7
+            refused-then-waiting     | base            | unavailable-for | 2290  | 2320
             ring-change              | at-once         | lost-writes     | 2     | 2
             """)
     void theNumberIsRight(

@@ -84,14 +84,15 @@ final class ClientOutages {
                 || late.isLate(operation);
     }
 
-    /** Whether an operation began in an outage, or was answered only because something improved while it waited. */
+    /** Whether an operation began in an outage, or followed one and had to wait as well. */
     private boolean continuesOutage(Operation operation) {
         Interval open = open();
         int asked = open == null ? 0 : phases.at(operation.invokedNanos());
         return open != null
                 && (operation.invokedNanos() <= open.toNanos()
                         || (phases.at(open.toNanos()) == asked
-                                && phases.at(operation.returnedNanos()) > asked));
+                                && (phases.at(operation.returnedNanos()) > asked
+                                        || late.isSlow(operation))));
     }
 
     /** The latest outage, unless an answer has ended it. */

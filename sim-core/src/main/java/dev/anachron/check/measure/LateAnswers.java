@@ -83,6 +83,16 @@ final class LateAnswers {
                 : first != last || waitNanos >= RETRY_NANOS;
     }
 
+    /** Whether an answer took far longer than the client's usual ones. Only after a failure does that show an outage. */
+    boolean isSlow(Operation operation) {
+        long usualNanos = latencyNanos(operation, ALL_PHASES, MEDIAN);
+        return operation.ok()
+                && waitNanos(operation)
+                        >= (usualNanos > 0
+                                ? Math.max(SHORT_NANOS, UNUSUAL * usualNanos)
+                                : RETRY_NANOS);
+    }
+
     /** The part of a wait that counts. Around a short fault, a client waits for its own next retry rather than for the store. */
     Interval counted(Operation operation) {
         Interval whole = new Interval(operation.invokedNanos(), Ends.of(operation, endNanos));
