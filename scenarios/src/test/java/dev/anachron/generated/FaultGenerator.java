@@ -5,9 +5,11 @@ import static dev.anachron.generated.Draws.map;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.Faults;
 import dev.anachron.fault.Targets;
+import dev.anachron.fault.link.Intercept;
 import dev.anachron.fault.partition.Shaped;
 import dev.anachron.load.Vocabulary;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ record FaultGenerator(Draws draws, Parties parties, boolean heal) {
         boolean common = draws.percent(45);
         FaultKind kind = draws.oneOf(Faults.ALL.stream()
                 .filter(one -> !common || COMMON.contains(one.name()))
+                .filter(one -> !one.equals(Intercept.KIND))
                 .toList());
         int at = draws.percent(12) ? 0 : draws.between(0, parties.millis() - 10);
         Map<String, Object> fault = map("at", at + "ms");
@@ -71,6 +74,21 @@ record FaultGenerator(Draws draws, Parties parties, boolean heal) {
                             1 + at % 2));
         }
         fault.put(kind.name(), argument(kind));
+        boolean intercepts = kind.shape() == FaultKind.Shape.LINKS && at % 11 == 5;
+        return intercepts ? interception(at) : fault;
+    }
+
+    /** Right after a node has sent something. It takes no draw, so that other scenarios keep their numbers. */
+    private Map<String, Object> interception(int at) {
+        String then = Spelling.all(Intercept.Then.values()).get(at % 3);
+        Map<String, Object> fault =
+                map("at", at + "ms", "intercept", map("then", then, "nth", 1 + at % 2));
+        if (then.equals("hold")) {
+            fault.put("for", (parties.millis() - at) / 2 + "ms");
+        }
+        if (!heal) {
+            fault.put("when", "append");
+        }
         return fault;
     }
 

@@ -9,6 +9,8 @@ import dev.anachron.fault.DiskHand;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.Fault.Strike;
 import dev.anachron.fault.World;
+import dev.anachron.network.Envelope;
+import dev.anachron.network.Fate;
 import dev.anachron.network.Flight;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.Administer;
@@ -16,6 +18,7 @@ import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -124,7 +127,7 @@ final class FaultWorld implements World {
         kernel.recorder().faultChanged(endedAtNanos, index, false, type, past);
     }
 
-    private boolean isOver() {
+    boolean isOver() {
         return endedAtNanos != SimTime.NEVER;
     }
 
@@ -243,6 +246,21 @@ final class FaultWorld implements World {
             kernel.process(sender).release(one.flight(), rule);
         }
         kernel.network().remove(rule);
+    }
+
+    @Override
+    public List<Envelope> inFlight() {
+        return Objects.requireNonNull(kernel.inFlight).all();
+    }
+
+    @Override
+    public void intercept(Envelope message, Fate fate) {
+        Objects.requireNonNull(kernel.inFlight).intercept(message, fate, index);
+    }
+
+    @Override
+    public void release() {
+        Objects.requireNonNull(kernel.inFlight).release(index);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.anachron.client.ClientSettings;
 import dev.anachron.client.Reach;
 import dev.anachron.client.Router;
 import dev.anachron.client.SessionClient;
+import dev.anachron.fault.link.Intercept;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.network.Network;
 import dev.anachron.scenario.Setup;
@@ -83,6 +84,10 @@ final class Kernel implements FaultCounters {
     private @Nullable Reach reach;
 
     private final @Nullable Watch watch;
+    /** Null unless a fault or a reader needs them; set before the first process is added. */
+    @Nullable
+    MessagesInFlight inFlight;
+
     private @Nullable Triggers triggers;
     private @Nullable Observer observer;
     private @Nullable StepMonitor steps;
@@ -232,6 +237,10 @@ final class Kernel implements FaultCounters {
         if (setup.cluster().work().checksSteps()
                 || (observer != null && observer.needsCheckedSteps())) {
             steps = new StepMonitor(setup);
+        }
+        if (inFlight == null
+                && setup.faults().stream().anyMatch(one -> one.fault() instanceof Intercept)) {
+            inFlight = new MessagesInFlight(this);
         }
         installSteadyRules();
         setup.cluster().nodes().forEach(this::addNode);

@@ -61,6 +61,7 @@ final class MessageDispatcher implements Network.Carrier {
     private final Recorder recorder;
     private final Network network;
     private final RequestCopies copies;
+    private final @Nullable MessagesInFlight inFlight;
     /** The known routes, in a hash table by the receiver's name. It is never iterated. */
     private @Nullable Route[] routes = new Route[8];
 
@@ -73,6 +74,7 @@ final class MessageDispatcher implements Network.Carrier {
         this.recorder = kernel.recorder();
         this.network = kernel.network();
         this.copies = kernel.copies();
+        this.inFlight = kernel.inFlight;
     }
 
     /** The message's own number. */
@@ -181,10 +183,22 @@ final class MessageDispatcher implements Network.Carrier {
 
     @Override
     public void befell(Flight flight, Fate fate, LinkRule by, int fault) {
+        record(flight.envelope(), fate, fault);
+        if (fate instanceof Fate.Duplicate twice && twice.isHeld()) {
+            kernel.fault(fault).hold(by, flight.copied(0));
+        } else if (fate instanceof Fate.Hold) {
+            if (fault == FaultCounters.NOBODY) {
+                throw new IllegalStateException("only a fault may hold messages");
+            }
+            kernel.fault(fault).hold(by, flight);
+        }
+    }
+
+    /** Counts and traces the effect of a fault on a message. */
+    void record(Envelope envelope, Fate fate, int fault) {
         if (fault != FaultCounters.NOBODY) {
             kernel.count(fault, fate.effect());
         }
-        Envelope envelope = flight.envelope();
         if (recorder.causes != null) {
             recorder.causes.disturbed(envelope.id(), fate, fault);
         }
@@ -201,18 +215,9 @@ final class MessageDispatcher implements Network.Carrier {
                     fault);
         } else if (fate instanceof Fate.Alter alter) {
             recorder.altered(loop.nowNanos(), envelope.id(), alter.into());
-        } else if (fate instanceof Fate.Duplicate twice) {
-            if (envelope.message() instanceof Request request) {
-                copies.duplicated(request);
-            }
-            if (twice.isHeld()) {
-                kernel.fault(fault).hold(by, flight.copied(0));
-            }
-        } else if (fate instanceof Fate.Hold) {
-            if (fault == FaultCounters.NOBODY) {
-                throw new IllegalStateException("only a fault may hold messages");
-            }
-            kernel.fault(fault).hold(by, flight);
+        } else if (fate instanceof Fate.Duplicate
+                && envelope.message() instanceof Request request) {
+            copies.duplicated(request);
         }
     }
 
@@ -231,6 +236,14 @@ final class MessageDispatcher implements Network.Carrier {
     }
 
     private void deliver(Route route, Message message, long id, long arrivalNanos) {
-        loop.at(arrivalNanos, route, message, id << SENDER_BITS | from.index);
+        long word = id << SENDER_BITS | from.index;
+        if (inFlight == null) {
+            loop.at(arrivalNanos, route, message, word);
+        } else {
+            inFlight.add(
+                    new Envelope(id, from.id, route.receiver, message, loop.nowNanos(), 0),
+                    arrivalNanos,
+                    () -> route.happen(message, word));
+        }
     }
 }

@@ -60,7 +60,7 @@ final class SimProcess {
     private final EventLoop loop;
     private final Recorder recorder;
     private final FaultCounters charges;
-    private final MessageDispatcher post;
+    final MessageDispatcher post;
     final Sender sender;
     final WorkTime workTime;
 

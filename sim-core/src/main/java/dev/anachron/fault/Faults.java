@@ -9,6 +9,7 @@ import dev.anachron.fault.link.Corrupt;
 import dev.anachron.fault.link.Delay;
 import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.Hold;
+import dev.anachron.fault.link.Intercept;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
 import dev.anachron.fault.link.Replay;
@@ -43,6 +44,7 @@ public final class Faults {
             Gc.KIND,
             Hold.KIND,
             Hold.JAM,
+            Intercept.KIND,
             Loss.KIND,
             Membership.KIND,
             Partition.KIND,

@@ -2,6 +2,8 @@ package dev.anachron.fault;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
+import dev.anachron.network.Envelope;
+import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.Administer;
 
@@ -39,6 +41,15 @@ public interface World {
 
     /** Removes a rule. Messages that it held continue. */
     void remove(LinkRule rule);
+
+    /** The messages that have passed all rules and have not arrived yet, in the order of sending. */
+    List<Envelope> inFlight();
+
+    /** Drops, holds or duplicates a message in flight. */
+    void intercept(Envelope message, Fate fate);
+
+    /** Lets the message go on that this fault has intercepted and held. It passes the rules again. */
+    void release();
 
     /**
      * Kills a process. The write under way is lost, but not the machine's page cache. If the

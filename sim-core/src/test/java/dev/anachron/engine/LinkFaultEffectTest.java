@@ -13,6 +13,7 @@ import dev.anachron.fault.link.Corrupt;
 import dev.anachron.fault.link.Delay;
 import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.Hold;
+import dev.anachron.fault.link.Intercept;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
@@ -376,5 +377,29 @@ class LinkFaultEffectTest {
         Fault narrow = new LinkFault(TOLD, new Bandwidth(980, 1_000));
         Run run = run(echo().fault(0, 400, jam).fault(1, -1, narrow));
         assertThat(told(run)).containsExactly("1@460ms", "2@510ms", "3@560ms", "4@610ms");
+    }
+
+    /** The first message is in flight from 220 ms to 230 ms. */
+    @ParameterizedTest(name = "{0} at {1} ms")
+    @CsvSource({
+        "LOSE, 225, ''",
+        "HOLD, 225, 1@330ms",
+        "DUPLICATE, 225, 1@230ms 1@235ms",
+        "LOSE, 215, 1@230ms",
+        "LOSE, 231, 1@230ms"
+    })
+    void anInterceptionNeedsAMessageInFlight(Intercept.Then then, int atMillis, String first) {
+        Run run = run(echo().fault(
+                        atMillis,
+                        then == Intercept.Then.HOLD ? 100 : -1,
+                        new Intercept(TOLD, 1, then)));
+
+        assertThat(String.join(
+                        " ",
+                        told(run).stream().filter(one -> one.startsWith("1@")).toList()))
+                .isEqualTo(first);
+        assertThat(told(run))
+                .filteredOn(one -> !one.startsWith("1@"))
+                .isEqualTo(told(run(echo())).subList(1, 4));
     }
 }

@@ -1,0 +1,110 @@
+package dev.anachron.fault.link;
+
+import dev.anachron.base.Latency;
+import dev.anachron.base.SimTime;
+import dev.anachron.fault.Fault;
+import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.Filter;
+import dev.anachron.fault.World;
+import dev.anachron.network.Envelope;
+import dev.anachron.network.Fate;
+import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
+import dev.anachron.trace.FaultType;
+
+import java.util.List;
+
+/**
+ * Acts on one message that is already in flight. All other faults of links decide when a message is sent.
+ *
+ * @param nth the message's place among those in flight that the filter selects, from 1
+ */
+public record Intercept(Filter filter, long nth, Then then) implements Fault {
+    private static final long COPY_LATER_NANOS = 5 * SimTime.MILLI;
+
+    public static final FaultKind KIND = new FaultKind(
+            "intercept",
+            "Acts on one message that is in flight at this moment.",
+            FaultKind.Shape.LINKS,
+            List.of(
+                    Setting.choice(
+                            "then",
+                            "lose",
+                            Spelling.all(Then.values()),
+                            "Whether the message is lost, is held until the fault ends, or arrives again 5 ms after its first arrival."),
+                    Setting.number(
+                            "nth",
+                            "1",
+                            "Which of the selected messages, in the order of sending.")),
+            true,
+            arguments -> new Intercept(
+                    arguments.filter(),
+                    arguments.settings().number("nth"),
+                    Then.values()[
+                            Spelling.all(Then.values())
+                                    .indexOf(arguments.settings().choice("then"))]));
+
+    /** What happens to the message. */
+    public enum Then {
+        LOSE(new Loss(1, 0)),
+        HOLD(new Hold("hold", Long.MAX_VALUE)),
+        DUPLICATE(new Duplicate(1, Latency.constant(COPY_LATER_NANOS)));
+
+        @SuppressWarnings("ImmutableEnumChecker") // all three are records of values
+        private final Trouble like;
+
+        Then(Trouble like) {
+            this.like = like;
+        }
+    }
+
+    public Intercept {
+        if (nth < 1) {
+            throw new IllegalArgumentException("'nth' is " + nth + "; expected 1 or more");
+        }
+    }
+
+    @Override
+    public FaultType type() {
+        return then.like.type();
+    }
+
+    @Override
+    public List<FailureMode> failureModes() {
+        return then.like.failureModes();
+    }
+
+    @Override
+    public boolean lasts() {
+        return then == Then.HOLD;
+    }
+
+    @Override
+    public Strike inject(World world) {
+        Matching which = Matching.of(filter, world);
+        List<Envelope> selected =
+                world.inFlight().stream().filter(which::matches).toList();
+        if (selected.size() < nth) {
+            return Strike.instant("interception of nothing " + which.text(world), List.of())
+                    .labelled("interception of " + which.label(world))
+                    .told("No message " + which.told(world) + " was intercepted.", "");
+        }
+        Envelope one = selected.get((int) nth - 1);
+        String message = one.message().type() + " from " + one.from() + " to " + one.to();
+        String what = "interception to " + Spelling.of(then) + " " + message;
+        world.intercept(
+                one,
+                switch (then) {
+                    case LOSE -> new Fate.Drop(what);
+                    case HOLD -> new Fate.Hold();
+                    case DUPLICATE -> new Fate.Duplicate(COPY_LATER_NANOS);
+                });
+        String effect = then.like.effect();
+        return new Strike(what, List.of(one.from(), one.to()), lasts() ? world::release : null)
+                .labelled("one " + message + " " + effect)
+                .told(
+                        "One " + message + " was " + effect + " on its way.",
+                        lasts() ? "The " + message + " that had been held back went on." : "");
+    }
+}
