@@ -150,7 +150,8 @@ var Knob;
  *
  * @typedef {{name: string, file: string, version: string, seed: string, sets: !Array<string>,
  *   variants: !Array<string>, yaml: string, knobs: !Array<!Knob>, editing: boolean,
- *   exercises: (!Array<!Exercise>|undefined), questions: (!Array<!ExamQuestion>|undefined)}}
+ *   exercises: (!Array<!Exercise>|undefined), questions: (!Array<!ExamQuestion>|undefined),
+ *   challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)}}
  */
 var PageRequest;
 
@@ -428,3 +429,47 @@ var ClusterTraffic;
  * @typedef {{tag: string, key: string, attributes: !Object<string, ?>, content: (string|!Array<?>)}}
  */
 var Sketch;
+
+// A run that was taken over; dev.anachron.browser.TakeOverAnswers writes the answers.
+
+/** @typedef {{summary: string, change: string, atNanos: number}} */
+var TakenAction;
+
+/**
+ * A reader's changes; each setting is `path=value`.
+ *
+ * @typedef {{settings: !Array<string>, actions: !Array<!TakenAction>}}
+ */
+var Plan;
+
+/** @typedef {{path: string, value: string, values: !Array<string>, meaning: string, main: boolean}} */
+var SettingChoice;
+
+/** @typedef {{yaml: string, hash: string, settings: !Array<!SettingChoice>, film: !FilmData}} */
+var TakenRun;
+
+/**
+ * @typedef {{kind: string, party: string, message: number, ends: boolean, label: string, node: string, summary: string,
+ *   change: string}}
+ */
+var Offer;
+
+/** @typedef {{state: string, sentence: string}} */
+var ChallengeResult;
+
+/**
+ * @typedef {{atNanos: number, actionNanos: number, actionAt: string, failed: (boolean|undefined),
+ *   promises: !Array<{name: string, status: string, meaning: string, reason: string}>,
+ *   story: !Array<{atNanos: number, text: string}>, offers: !Array<!Offer>,
+ *   links: !Array<{from: string, to: !Array<string>}>, result: (!ChallengeResult|undefined)}}
+ */
+var TakenMoment;
+
+/**
+ * @typedef {{name: string, title: string, task: string, hint: string, fromNanos: number, atMost: number,
+ *   kinds: !Array<string>, text: string}}
+ */
+var Challenge;
+
+/** @typedef {{yaml: string, protocols: !Array<{name: string, summary: string}>}} */
+var IdleClusters;

@@ -2,8 +2,8 @@
 @import dev.anachron.page.PageView
 @param PageView page
 @param String index = ""
-<header class="answer">
-@if(!page.imprint().recorded())<a class="watch" href="#${page.shown().row().anchor()}">▶ Watch it step by step</a>@endif
+<header class="answer" data-opening="${page.setUp()}">
+@if(!page.imprint().recorded())<a class="watch" href="#${page.shown().row().anchor()}">▶ Watch it step by step</a><button type="button" class="watch take">Take over</button>@endif
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${index.isEmpty() ? "Anachron report · " : ""}${page.imprint().scenario()}</p>
 <h1>${page.question()}</h1>
 @if(!page.storyRest().isEmpty())<details class="cast"><summary>@template.prose(parts = page.storyOpening())</summary>@template.prose(parts = page.storyRest())</details>

@@ -18,6 +18,17 @@
 </ol>
 </section>
 @endif
+@if(!page.challenges().isEmpty())
+<section id="break-it">
+<h2>Break it</h2>
+<p class="story">Take over a cluster and break a promise with a few actions. Then find the setting that withstands them.</p>
+<ul class="sayings">
+@for(var challenge : page.challenges())
+<li><strong><a href="${challenge.file()}" data-challenge="${challenge.name()}">${challenge.title()}</a></strong><p>${challenge.task()}</p></li>
+@endfor
+</ul>
+</section>
+@endif
 @if(!page.advice().isEmpty())
 <section id="choose">
 <h2>What is your data?</h2>

@@ -11,6 +11,7 @@
 @else<a href="${links.lesson()}">Lesson ${links.number()} of ${links.lessons()}</a>
 <b>Exercises</b>
 @endif
+@if(!links.challenge().isEmpty())<a class="onward" href="${links.challenge()}">Break it</a>@endif
 @if(!links.next().isEmpty())<a class="onward" rel="next" href="${links.next()}#predict">Next lesson</a>@endif
 </div>
 @endif

@@ -28,12 +28,13 @@
 @else<a href="${page.chapters().get(0).steps().get(0).entry().file()}#predict">Begin with lesson 1</a>
 <a href="${page.catalogue()}">Search all ${page.scenarios()} scenarios</a>
 @endif
-@if(!playground.isEmpty())<a href="${playground}">Write your own scenario and run it here</a>@endif
+@if(!playground.isEmpty())<a href="${playground}">Playground: take over a cluster, or write a scenario</a>@endif
 <a href="${ManualPage.FOLDER}${SiteView.INDEX}">Read the manual</a></p>
 </header>
 <nav aria-label="Sections">
 @if(page.isIndex())
 @if(!page.chapters().isEmpty())<a href="#course">${Counts.of(page.lessons(), "lesson")}</a>@endif
+@if(!page.challenges().isEmpty())<a href="#break-it">Break it</a>@endif
 @if(!page.advice().isEmpty())<a href="#choose">What is your data?</a>@endif
 @if(page.asks())<a href="#questions">Exam questions</a>@endif
 @endif

@@ -29,6 +29,19 @@ public final class HighlightSelector {
                 .anyMatch(one -> one.fromNanos() <= atNanos && atNanos <= one.toNanos());
     }
 
+    /** For a film that is watched before its run is judged: it marks only old values, which the past decides. */
+    public static Highlights withoutVerdicts(Judged judged, long aroundNanos, long events) {
+        SortedMap<Integer, Integer> marks = new TreeMap<>();
+        SimilarViolations.of(judged.dossier(), null).forEach(id -> marks.put(id, Highlights.OLD));
+        return new Highlights(
+                "",
+                List.of(),
+                marks,
+                List.of(new Moment(aroundNanos, Moment.PLAYHEAD, "")),
+                new Again("", "", List.of(), List.of()),
+                events);
+    }
+
     static Highlights cues(
             Judged judged, @Nullable Focus focus, VariantView.Why why, VariantView.Scene scene) {
         List<Sentence> story = why.steps().stream()

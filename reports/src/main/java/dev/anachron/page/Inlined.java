@@ -86,6 +86,12 @@ public record Inlined(String style, String script, String engine, String policy)
             "workshop",
             "editor",
             "exercises",
+            "takeover",
+            "takeover-actions",
+            "takeover-verdict",
+            "takeover-player",
+            "takeover-screen",
+            "takeover-start",
             "catalogue",
             "start");
 
@@ -124,7 +130,8 @@ public record Inlined(String style, String script, String engine, String policy)
 
     /** What all pages have in common, read when the first one needs it. */
     private static final class Read {
-        static final String STYLE = resource("report.css") + resource("cluster.css");
+        static final String STYLE =
+                resource("report.css") + resource("cluster.css") + resource("takeover.css");
         static final String SCRIPT = SCRIPTS.stream()
                 .map(name -> own(name) ? brief(resource(name)) : resource(name))
                 .collect(Collectors.joining("\n"));

@@ -11,6 +11,7 @@ import dev.anachron.report.Effects;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Told;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -103,11 +104,24 @@ public record Lesson(List<Question> questions) {
         long stop = question.atNanos() >= 0
                 ? question.atNanos()
                 : decisive.map(Question::stopNanos).orElse(0L);
-        long at = decisive.map(Question::atNanos).filter(nanos -> nanos > stop).orElse(0L);
+        Optional<Question> deciding = decisive.filter(one -> one.atNanos() > stop)
+                .or(() -> judged.run().history().operations().stream()
+                        .filter(one -> one.invokedNanos() >= stop)
+                        .findFirst()
+                        .map(one -> answered(judged, one, "")));
+        boolean given = question.decidedNanos() >= 0;
+        long at = given
+                ? Math.min(question.decidedNanos(), judged.run().simulatedNanos())
+                : deciding.map(Question::atNanos).orElse(end(judged, stop));
+        Optional<Operation> ended = judged.run().history().operations().stream()
+                .filter(one -> given
+                        && one.returnedNanos() > stop
+                        && Math.abs(one.returnedNanos() - at) <= SimTime.MILLI)
+                .min(Comparator.comparingLong(one -> Math.abs(one.returnedNanos() - at)));
         return new Question(
-                stop,
-                at > 0 ? at : end(judged, stop),
-                decisive.map(Question::operation).orElse(-1),
+                stop < at ? stop : Math.max(0, at - BEFORE_NANOS),
+                ended.map(Operation::returnedNanos).orElse(at),
+                (given ? ended.map(Operation::id) : deciding.map(Question::operation)).orElse(-1),
                 question.ask(),
                 question.choices(),
                 question.right(),
@@ -137,7 +151,7 @@ public record Lesson(List<Question> questions) {
                             : broken(judged, focus, why));
         }
         return why.steps().stream()
-                .findFirst()
+                .min(Comparator.comparing(step -> step.operation() < 0))
                 .map(step -> held(judged, step, why, kept))
                 .or(() -> quiet(judged));
     }
@@ -216,7 +230,7 @@ public record Lesson(List<Question> questions) {
                 Math.min(wrong.returnedNanos(), judged.run().simulatedNanos()));
         return new Question(
                 wrong.invokedNanos(),
-                violated(judged, finding, why, at),
+                wrong.isRead() ? at : violated(judged, finding, why, at),
                 wrong.id(),
                 asks(wrong)
                         + (late

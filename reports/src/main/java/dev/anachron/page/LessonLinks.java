@@ -7,9 +7,11 @@ package dev.anachron.page;
  * @param lessons the number of lessons in the course
  * @param lesson the file of the lesson
  * @param exercises the file of its exercises; empty if it has none
+ * @param challenge the file of its "Break it" exercise; empty if it has none
  * @param next the file of the next lesson; empty after the last one
  */
-public record LessonLinks(int number, int lessons, String lesson, String exercises, String next) {
+public record LessonLinks(
+        int number, int lessons, String lesson, String exercises, String challenge, String next) {
     /** For a page outside a course. */
-    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "");
+    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "", "");
 }

@@ -125,6 +125,11 @@ public record PageView(
         return parts(story);
     }
 
+    /** The story's first paragraph, with which a lesson opens. Later ones may tell the answer. */
+    public String setUp() {
+        return story.strip().split("\n\\s*\n", -1)[0].replace("`", "");
+    }
+
     /** The parts of its first sentences, which leave room for the answer and the picture. */
     public List<String> storyOpening() {
         return parts(Texts.opening(story, SHORT_STORY));

@@ -33,6 +33,7 @@ public record SiteView(
         String catalogue,
         String course,
         List<Chapter> chapters,
+        List<BreakIt> challenges,
         List<Advice> advice,
         List<Saying> sayings,
         List<Family> families) {
@@ -52,6 +53,9 @@ public record SiteView(
         sayings = List.copyOf(sayings);
         families = List.copyOf(families);
     }
+
+    /** A "Break it" exercise. */
+    public record BreakIt(String name, String file, String title, String task) {}
 
     /** A part of the course. */
     public record Chapter(String title, List<Step> steps) {

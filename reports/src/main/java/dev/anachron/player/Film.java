@@ -195,6 +195,9 @@ public record Film(
      * @param leader the name of the node that begins to lead; empty for the other kinds
      */
     public record Moment(long atNanos, String kind, String text, String leader) {
+        /** The kind of the moment at which a reader acts. A short film shows no other one. */
+        public static final String PLAYHEAD = "playhead";
+
         /** One at which no node begins to lead. */
         public Moment(long atNanos, String kind, String text) {
             this(atNanos, kind, text, "");

@@ -32,12 +32,17 @@ final class Windows {
         if (size <= most) {
             return List.of(new Window(0, endNanos, 0, size));
         }
-        List<Moment> chosen = moments.stream()
-                .sorted(Comparator.comparing((Moment moment) -> GRAVEST.indexOf(moment.kind()))
-                        .thenComparing(Moment::atNanos))
-                .limit(AT_MOST)
-                .sorted(Comparator.comparing(Moment::atNanos))
+        List<Moment> playhead = moments.stream()
+                .filter(one -> one.kind().equals(Moment.PLAYHEAD))
                 .toList();
+        List<Moment> chosen = (playhead.isEmpty() ? moments : playhead)
+                .stream()
+                        .sorted(Comparator.comparing(
+                                        (Moment moment) -> GRAVEST.indexOf(moment.kind()))
+                                .thenComparing(Moment::atNanos))
+                        .limit(AT_MOST)
+                        .sorted(Comparator.comparing(Moment::atNanos))
+                        .toList();
         List<Range> ranges = chosen.isEmpty()
                 ? List.of(new Range(0, most))
                 : widest(places(events, chosen), most, size);

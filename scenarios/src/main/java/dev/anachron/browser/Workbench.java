@@ -115,6 +115,27 @@ public final class Workbench {
         return told.pretty();
     }
 
+    /**
+     * Answers a reader who takes over a run, as JSON.
+     *
+     * @param question its name, its argument, and the text of the exercise or nothing
+     */
+    public String takeOver(Request request, List<String> question) {
+        events = 0;
+        try {
+            return new TakeOverAnswers(request, question.get(2), this::oversee)
+                    .answer(question.get(0), question.get(1))
+                    .line();
+        } catch (InvalidScenarioException e) {
+            // The reader has written no text, so line and column would mean nothing.
+            return new JsonObject()
+                    .put(
+                            "problem",
+                            "That is not possible: " + e.problems().get(0).text())
+                    .line();
+        }
+    }
+
     private static List<Knob> knobs(Request request) throws InvalidScenarioException {
         return request.variants().size() == 1
                 ? List.of()

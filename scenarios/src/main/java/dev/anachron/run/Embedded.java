@@ -32,7 +32,7 @@ public final class Embedded {
     public static String of(
             Source source, Overrides overrides, String name, String version, long seed)
             throws InvalidScenarioException {
-        return of(source, overrides, name, version, seed, false, null);
+        return request(source, overrides, name, version, seed, false, null).pretty();
     }
 
     /**
@@ -43,7 +43,7 @@ public final class Embedded {
      * @param editing whether the page begins with the scenario's text
      * @param lesson whose exercises and questions the page has; null for none
      */
-    public static String of(
+    public static JsonObject request(
             Source source,
             Overrides overrides,
             String name,
@@ -72,7 +72,7 @@ public final class Embedded {
             request.set("exercises", exercises(lesson.exercises(), setup));
             request.set("questions", questions(lesson));
         }
-        return request.pretty();
+        return request;
     }
 
     /** Without their solutions. */

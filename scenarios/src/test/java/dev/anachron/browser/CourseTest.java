@@ -109,6 +109,8 @@ class CourseTest {
         Locator answer = page.locator("header.answer .lead");
         int questions = page.locator(".asked > [data-own=true]").count();
         assertThat(questions).as(lesson.scenario()).isPositive();
+        assertThat(card.locator(".set-up").textContent()).isNotBlank();
+        card.locator("button:text('Begin')").click();
         for (int i = 0; i < questions; i++) {
             String count = "Question " + (i + 1) + " of " + questions;
             String where = lesson.scenario() + ", " + count;
@@ -127,7 +129,8 @@ class CourseTest {
                     List.of(i, right));
             card.locator(".choices button").nth((Integer) choice).click();
             assertThat(card.locator("h2").textContent()).as(where).startsWith(right ? "✓" : "✕");
-            opened.until("Anachron.stage.at > Anachron.lesson.asked[" + i + "].stop");
+            opened.until("!Anachron.stage.playing && Anachron.stage.at === Anachron.lesson.asked["
+                    + i + "].at");
             card.locator("button:text('Next')").click();
         }
         assertThat(card.textContent())
@@ -171,7 +174,8 @@ class CourseTest {
             throws Exception {
         Syllabus all = Courses.shipped(LIBRARY.names());
         Lesson lesson = all.lessons().get(0);
-        Path index = course(new Syllabus(all.title(), List.of(lesson), all.levels(), List.of()));
+        Path index = course(
+                new Syllabus(all.title(), List.of(lesson), List.of(), all.levels(), List.of()));
         try (Opened opened = withLinks(screen.running(index, ""))) {
             Page page = opened.page();
             page.addInitScript(WITHOUT_BARS);
@@ -302,7 +306,8 @@ class CourseTest {
         List<String> names = syllabus.lessons().stream().map(Lesson::scenario).toList();
         Path out = folder.resolve("site");
         try (SiteFolder files = SiteFolder.begin(out)) {
-            Site site = new Site(files, folder, VERSION, new SiteMap(syllabus, names, names), "");
+            Site site = new Site(
+                    files, folder, VERSION, new SiteMap(syllabus, names, names, List.of()), "");
             List<Site.Written> pages = new ArrayList<>();
             for (Lesson lesson : syllabus.lessons()) {
                 Source source = LIBRARY.find(lesson.scenario());

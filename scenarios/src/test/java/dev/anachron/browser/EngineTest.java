@@ -7,6 +7,8 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import dev.anachron.Rotation;
 import dev.anachron.library.Library;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.course.StartingPoint;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The simulator that was compiled for browsers makes the same runs and pages as this Java, for every scenario of the
@@ -164,5 +167,21 @@ class EngineTest {
 
     private static int lineOf(String text, String part) {
         return (int) text.substring(0, text.indexOf(part)).lines().count() + 1;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "story"})
+    void answersAReaderWhoTakesOverAsJavaDoes(String name) throws Exception {
+        String yaml =
+                StartingPoint.forActions(new Library().find("dethroned-leader"), Overrides.NONE);
+        List<String> sets = List.of(
+                "duration=3s", "faults.+={ at: 1500ms, for: 1s, intercept: { then: hold } }");
+        List<String> question = List.of(name, "2500000000", "");
+        String expected = new Workbench(Workbench.EVENTS_AT_MOST)
+                .takeOver(new Request(yaml, "", "test", sets, null, List.of()), question);
+
+        assertThat(page.evaluate("""
+                ([yaml, set, question, expected]) => anachron.takeOver(yaml, { set }, question)
+                  .then(answer => JSON.stringify(answer) === JSON.stringify(JSON.parse(expected)))""", List.of(yaml, sets, question, expected))).isEqualTo(true);
     }
 }

@@ -21,6 +21,9 @@ class LessonTest {
         try (Opened opened =
                 screen.open(screen.pages().dethroned(), "#variant-2@1s").ready()) {
             opened.press("l");
+            assertThat(opened.page().locator(".question").textContent())
+                    .contains("The set-up", "Three nodes run Raft");
+            opened.press("Enter");
             Page page = opened.page();
             Locator card = page.locator(".question");
             assertThat(card.locator(".count").textContent()).startsWith("Question 1 of ");
@@ -49,7 +52,7 @@ class LessonTest {
             String wrong = (String) page.evaluate("Anachron.lesson.asked[1].choices.find("
                     + "one => one !== Anachron.lesson.asked[1].right)");
             choice(card, wrong).click();
-            assertThat(card.locator("h2").textContent()).startsWith("✕ No: ");
+            assertThat(card.locator("h2").textContent()).startsWith("✕ The right answer is ");
             opened.press("l");
             assertThat(card.isVisible()).isFalse();
             assertThat(opened.in(2, ".why").isVisible()).isTrue();

@@ -31,6 +31,8 @@ final class Simulator {
                 validate: (yaml, changes) => ask('validate', yaml, changes),
                 attempt: (yaml, changes, exercise, start) =>
                   ask('attempt', yaml, Object.assign({}, changes, { exercise, start })),
+                takeOver: (yaml, changes, question) =>
+                  ask('take-over', yaml, Object.assign({}, changes, { question })),
                 rehearse: async () => {} };
               Object.defineProperty(window, 'anachron', { get: () => own, set: () => {} });
             })()""";
@@ -56,6 +58,11 @@ final class Simulator {
                 case "marked" -> said.put("text", workbench.marked(request));
                 case "attempt" ->
                     said.put("text", attempt(workbench, request, MAPPER.readTree(changes)));
+                case "take-over" ->
+                    said.put(
+                            "text",
+                            workbench.takeOver(
+                                    request, texts(MAPPER.readTree(changes).get("question"))));
                 case "page" -> said.set("page", MAPPER.valueToTree(workbench.page(request)));
                 default -> said.put("text", workbench.problems(request));
             }

@@ -36,7 +36,7 @@ public final class Protocols {
             new PrimaryBackupProtocol(),
             new QuorumProtocol(),
             new RaftProtocol(),
-            new TransactionsProtocol(LogServer::new, LogServer.MESSAGES),
+            new TransactionsProtocol(LogServer::new, new RaftProtocol()),
             new ZabProtocol());
 
     /** A new list with each protocol that is added, so that readers in other threads see a whole one. */

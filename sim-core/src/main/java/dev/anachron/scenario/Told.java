@@ -49,6 +49,7 @@ public record Told(
      * @param choices the possible answers
      * @param right the correct answer
      * @param reason the explanation
+     * @param decidedNanos the moment that shows the answer; negative if the page finds it
      */
     public record Question(
             String variant,
@@ -56,7 +57,19 @@ public record Told(
             String ask,
             List<String> choices,
             String right,
-            String reason) {
+            String reason,
+            long decidedNanos) {
+        /** A question whose answer the page finds in the run. */
+        public Question(
+                String variant,
+                long atNanos,
+                String ask,
+                List<String> choices,
+                String right,
+                String reason) {
+            this(variant, atNanos, ask, choices, right, reason, DECISIVE);
+        }
+
         /** The moment at which a promise breaks. */
         public static final long DECISIVE = -1;
 

@@ -32,6 +32,9 @@
   };
 
   function ticks() {
+    document.querySelectorAll('[data-challenge]').forEach(function (link) {
+      link.classList.toggle('solved', Anachron.solved.of(link.dataset.challenge).length > 0);
+    });
     document.querySelectorAll('[data-exercises]').forEach(function (link) {
       var solved = Anachron.solved.of(link.dataset.exercises).length;
       if (solved > 0) {

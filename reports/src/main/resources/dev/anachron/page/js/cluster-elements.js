@@ -3,6 +3,7 @@
   'use strict';
 
   const SVG_TAGS = ['svg', 'path', 'rect'];
+  const PROPERTIES = ['onclick', 'onchange', 'oninput', 'checked', 'selected', 'disabled', 'value'];
   /** @type {!WeakMap<!Element, !Sketch>} */
   const drawn = new WeakMap();
 
@@ -19,6 +20,8 @@
       }
       if (name === 'style') {
         element.style.cssText = value; // the page's policy forbids the attribute
+      } else if (PROPERTIES.includes(name)) {
+        element[name] = value;
       } else {
         element.setAttribute(name, value);
       }
@@ -31,7 +34,7 @@
   }
 
   /**
-   * Gives an element these children. Each is recognised by its {@code key}, or else by its class.
+   * Gives an element these children. Each is recognised by its {@code key}, or else by its class or tag.
    *
    * @param {!Element} parent
    * @param {!Array<!Sketch>} sketches
@@ -60,7 +63,17 @@
    * @return {!Sketch}
    */
   Anachron.sketch = function (tag, attributes, content = '') {
-    return { tag, attributes, key: String(attributes['key'] ?? attributes['class']),
+    return { tag, attributes, key: String(attributes['key'] ?? attributes['class'] ?? tag),
       content: typeof content === 'string' ? content : content.flatMap(child => (child ? [child] : [])) };
+  };
+
+  /**
+   * @param {string} text
+   * @param {function(?)} onclick
+   * @param {!Object<string, ?>=} more attributes
+   * @return {!Sketch}
+   */
+  Anachron.sketchButton = function (text, onclick, more = {}) {
+    return Anachron.sketch('button', { key: text, type: 'button', onclick, ...more }, text);
   };
 }());

@@ -111,14 +111,17 @@
     const lasts = Math.min(messages.arrived[row], messages.ended[row]) - messages.sent[row];
     const ended = messages.ended[row] <= at;
     const lost = ended && messages.fate[row] === LOST;
+    const held = film.faults.some(({ type, parties, atNanos, untilNanos }) => type === 'HOLD' && messages.sent[row] <= atNanos
+      && atNanos <= at && at < untilNanos && untilNanos <= messages.sent[row] + lasts
+      && parties.join() === [messages.from[row], messages.to[row]].join());
     const last = lost && !Anachron.inside(film).isDown(messages.to[row], messages.ended[row]) ? 0.5 : 1;
     return {
       row, told,
       from: messages.from[row],
       to: messages.to[row],
       name: nameOf(film, row),
-      share: age >= lasts ? last : Math.max(age / lasts, START_SHARE * age / (age + START_NANOS)),
-      phase: lost ? 'lost' : ended ? 'arrived' : age >= lasts ? 'waits' : 'travels',
+      share: held ? 0.5 : age >= lasts ? last : Math.max(age / lasts, START_SHARE * age / (age + START_NANOS)),
+      phase: lost ? 'lost' : ended ? 'arrived' : held || age >= lasts ? 'waits' : 'travels',
       wrong: ended && film.isWrongAnswer(row)
     };
   }

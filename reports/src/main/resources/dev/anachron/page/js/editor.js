@@ -69,6 +69,15 @@
     area.scrollTop = Math.max(0, (line - 4) * height);
   }
 
+  /** Lets the browser save a scenario as a file. */
+  Anachron.save = function (yaml, file) {
+    var link = document.createElement('a');
+    link.href = URL.createObjectURL(new Blob([yaml], { type: 'text/yaml' }));
+    link.download = file;
+    link.click();
+    URL.revokeObjectURL(link.href);
+  };
+
   Anachron.editor = function (box, experiment) {
     var make = Anachron.make;
     var details = make(box, 'details', 'editor');
@@ -93,11 +102,7 @@
     });
     run.title = 'Run (Ctrl Enter)';
     Anachron.press(tools, 'Save', function () {
-      var link = document.createElement('a');
-      link.href = URL.createObjectURL(new Blob([area.value], { type: 'text/yaml' }));
-      link.download = experiment.original.file;
-      link.click();
-      URL.revokeObjectURL(link.href);
+      Anachron.save(area.value, experiment.original.file);
     }).title = 'Save it as ' + experiment.original.file + ', for the command line';
     make(tools, 'span', 'note', 'Ctrl Enter runs it. Nothing leaves this page.');
     var changes = make(details, 'pre', 'changed scroll');

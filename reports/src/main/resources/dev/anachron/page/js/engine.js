@@ -389,6 +389,10 @@
         if (signal) {
           signal.addEventListener('abort', function () { line.drop(call); }, { once: true });
         }
+        if (signal && signal.aborted) {
+          line.drop(call);
+          return;
+        }
         line.waiting.push(call);
         line.next();
       });
@@ -575,6 +579,19 @@
      */
     attempt: function (yaml, changes, exercise, start) {
       return found('attempt', yaml, Object.assign({}, changes, { variants: [exercise, start] }));
+    },
+
+    /**
+     * Asks about a run that a reader has taken over.
+     *
+     * @param {string} yaml the scenario
+     * @param {!Changes} changes
+     * @param {!Array<string>} asked as dev.anachron.browser.Workbench takes it
+     * @return {!Promise<?>}
+     */
+    takeOver: function (yaml, changes, asked) {
+      return (changes.beside ? behind : shown).call(question('take-over', yaml, Object.assign({}, changes, { variants: asked })))
+        .then(function (parts) { return JSON.parse(parts[0]); });
     },
 
     /**

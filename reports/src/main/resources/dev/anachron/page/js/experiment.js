@@ -16,6 +16,8 @@
     this.yaml = request.yaml;
     this.seed = request.seed;
     this.knobs = request.knobs;
+    /** Whether the text already has the changes of the page's command. */
+    this.complete = false;
     /** The text that has these knobs. */
     this.known = request.yaml;
     /** By path, what was turned. */
@@ -67,7 +69,7 @@
       if (path !== undefined) {
         turned.set(path, value);
       }
-      var sets = this.original.sets.filter(function (set) {
+      var sets = (this.complete ? [] : this.original.sets).filter(function (set) {
         return !turned.has(set.slice(0, set.indexOf('=')).trim());
       });
       turned.forEach(function (to, of) { sets.push(of + '=' + to); });
@@ -102,6 +104,23 @@
       this.changed();
     },
 
+    /** Another scenario that needs no further changes. */
+    replace: function (yaml) {
+      this.complete = true;
+      this.seed = seedIn(yaml);
+      this.edit(yaml);
+    },
+
+    /** Leaves the simulator to a run that is taken over. */
+    suspend: function () {
+      this.cancel.abort();
+    },
+
+    resume: function () {
+      this.cancel = new AbortController();
+      this.tell();
+    },
+
     /** Does what an address says, as far as this page offers it. */
     follow: function (hash) {
       var experiment = this;
@@ -113,6 +132,7 @@
         var yaml = link.yaml === null ? experiment.original.yaml : link.yaml;
         var same = yaml === experiment.original.yaml;
         experiment.refused = link.refused;
+        experiment.complete = link.complete && !same;
         experiment.knobs = same ? experiment.original.knobs : [];
         experiment.known = same ? yaml : '';
         experiment.linked = same ? null : link.sets;
@@ -128,6 +148,7 @@
     },
 
     reset: function () {
+      this.complete = false;
       this.yaml = this.original.yaml;
       this.knobs = this.original.knobs;
       this.known = this.yaml;

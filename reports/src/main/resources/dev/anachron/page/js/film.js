@@ -273,8 +273,8 @@
       var messages = this.messages;
       var fates = ['delivered', 'lost', 'under way', 'delivered once more'];
       var why = this.word(messages.why[row]);
-      return this.name(messages.from[row]) + ' → ' + this.name(messages.to[row]) + '  '
-        + this.word(messages.text[row]) + ': ' + fates[messages.fate[row]]
+      var sent = this.name(messages.from[row]) + ' → ' + this.name(messages.to[row]) + '  ' + this.word(messages.text[row]);
+      return Anachron.lesson.hides(messages.ended[row]) ? sent : sent + ': ' + fates[messages.fate[row]]
         + (why === '' ? '' : ' (' + why + ')')
         + (messages.ended[row] === Infinity
           ? '' : ' after ' + Anachron.span(messages.ended[row] - messages.sent[row]));
@@ -335,6 +335,11 @@
     var micros = Math.round(nanos / 1000);
     var whole = Math.floor(micros / 1e6);
     return whole + '.' + String(micros % 1e6 + 1e6).slice(1) + 's';
+  };
+
+  /** {@code 3.204 s}: as sentences write a moment. */
+  Anachron.seconds = function (nanos) {
+    return (nanos / 1e9).toFixed(3) + ' s';
   };
 
   /** {@code 12.5 ms}: how long. */

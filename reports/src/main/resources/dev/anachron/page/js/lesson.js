@@ -5,9 +5,11 @@
   var BEFORE = 2e6;
 
   /** The time around a question in which single messages can be told apart. */
-  var AROUND = 100e6;
+  var AROUND = 40e6;
 
-  var PATIENCE = 5e9;
+  /** After an answer, this much of the run plays up to the moment that decides, within this real time. */
+  var LEAD_IN = 30e6;
+  var PATIENCE = 1e9;
 
   /** An index leads here to predict first. The address soon names a moment instead. */
   var linked = location.hash === '#predict';
@@ -198,11 +200,43 @@
         document.querySelectorAll('.strip canvas').forEach(function (drawing) {
           drawing.setAttribute('aria-label', lesson.TOLD); // also where it is not drawn again yet
         });
-        lesson.next(0, 0);
+        lesson.introduce();
       } else {
         lesson.stage.stop = null;
         lesson.card.hidden = true;
       }
+    },
+
+    /** The set-up comes first, beside the cluster as it is before the first question. */
+    introduce: function () {
+      var card = lesson.card;
+      var first = lesson.asked[0];
+      if (!first) {
+        lesson.next(0, 0);
+        return;
+      }
+      var setUp = document.querySelector('header.answer').getAttribute('data-opening');
+      var faults = first.film.faults.map(function (fault) { return fault.atNanos - 1; });
+      card.replaceChildren();
+      card.hidden = false;
+      lesson.stopAt(first, Math.max(0, Math.min.apply(null, faults.concat(first.stop))));
+      say(card, 'p', 'The set-up').className = 'count';
+      say(card, 'h2', document.querySelector('h1').textContent);
+      if (setUp) {
+        say(card, 'p', setUp).className = 'set-up';
+      }
+      press(card, 'Begin', function () { lesson.next(0, 0); }).focus({ preventScroll: true });
+    },
+
+    /** Shows a moment of a question's variant, near enough to tell single messages apart. */
+    stopAt: function (question, nanos) {
+      var stage = lesson.stage;
+      stage.playing = false;
+      stage.stop = null;
+      stage.leave(); // or the drawings would keep the messages of a step of the story
+      stage.closeTo(nanos - AROUND, nanos);
+      stage.go(nanos, { film: question.film, selection: null });
+      Anachron.reveal(question.film);
     },
 
     /** Asks the question of that number, at its moment. */
@@ -215,9 +249,6 @@
       if (!question) {
         say(card, 'p', number === 0 ? 'There is nothing to predict in this variant.'
           : 'You predicted ' + right + ' of ' + number + '.');
-        if (lesson.guess) {
-          say(card, 'p', 'You wrote: ' + lesson.guess);
-        }
         var answer = document.querySelector('header.answer .lead');
         if (answer) {
           say(card, 'p', 'The answer: ' + answer.textContent.trim());
@@ -230,15 +261,12 @@
       }
       var film = question.film;
       var before = lesson.asked[number - 1];
-      stage.stop = null;
-      stage.leave(); // or the drawings would keep the messages of a step of the story
-      stage.closeTo(question.stop - AROUND, Math.min(question.at, question.stop + AROUND));
-      stage.go(question.stop, { film: film, selection: null });
-      Anachron.reveal(film);
+      lesson.stopAt(question, question.stop);
       say(card, 'p', 'Question ' + (number + 1) + ' of ' + lesson.asked.length
         + (stage.films.length > 1 ? ', about ‘' + film.variant + '’' : '')).className = 'count';
-      if (number === 0) {
-        guess(card);
+      var about = document.querySelector('#' + film.anchor + ' > .about');
+      if (about && (!before || before.film !== film)) {
+        say(card, 'p', about.textContent).className = 'caption';
       }
       captions(film, before && before.film === film ? before.stop : -1, question.stop)
         .forEach(function (caption) { say(card, 'p', caption).className = 'caption'; });
@@ -268,15 +296,17 @@
       var question = lesson.asked[number];
       var hit = choice === question.right;
       var card = lesson.card;
-      stage.film = question.film;
-      stage.closeTo(question.stop - AROUND, question.at);
+      stage.play(false);
+      stage.closeTo(question.at - AROUND, question.at);
+      stage.go(Math.max(question.stop, question.at - LEAD_IN), { film: question.film,
+        selection: question.film.rowOf.has(question.operation) ? { kind: 'operation', film: question.film, id: question.operation } : null });
       stage.stop = question.at;
       stage.speed = Anachron.Stage.SPEEDS.find(function (speed) {
         return speed >= 0.003 && question.at - stage.at <= PATIENCE * speed;
       }) || 1;
       stage.play(true);
       card.replaceChildren();
-      say(card, 'h2', hit ? '✓ ' + choice + ', as you said.' : '✕ No: ' + question.right + '.')
+      say(card, 'h2', hit ? '✓ ' + choice + ', as you said.' : '✕ The right answer is ‘' + question.right + '’.')
         .className = hit ? 'good' : 'bad';
       say(card, 'p', question.reveal);
       press(card, 'Next', function () {
@@ -285,16 +315,6 @@
       }).focus({ preventScroll: true });
     }
   };
-
-  /** A prediction in the reader's own words, which is shown beside the answer in the end. */
-  function guess(card) {
-    var label = say(card, 'label', 'First, in your own words: ' + document.querySelector('h1').textContent);
-    var text = document.createElement('textarea');
-    text.rows = 2;
-    text.addEventListener('input', function () { lesson.guess = text.value.trim(); });
-    lesson.guess = '';
-    label.appendChild(text);
-  }
 
   function say(card, tag, text) {
     var one = document.createElement(tag);

@@ -42,11 +42,17 @@
     return read('');
   }
 
+  Anachron.packed = packed;
+  Anachron.unpacked = unpacked;
+
   /** What is behind the moment in the address: {@code &seed=9&set=faults.1.for%3D2s}; a promise. */
   Anachron.fragment = function (experiment) {
     var parts = [];
     if (experiment.seed !== experiment.original.seed) {
       parts.push('seed=' + experiment.seed);
+    }
+    if (experiment.complete && experiment.original.sets.length > 0) {
+      parts.push('complete=yes');
     }
     experiment.turned.forEach(function (value, path) {
       parts.push('set=' + encodeURIComponent(path + '=' + value));
@@ -75,7 +81,7 @@
    * does not do; of null when it names no moment, but a part of the page.
    */
   Anachron.readLink = function (hash) {
-    var found = { yaml: null, seed: null, sets: [], refused: [] };
+    var found = { yaml: null, seed: null, complete: false, sets: [], refused: [] };
     var parts = hash.slice(1).split('&');
     if (!MOMENT.test(parts[0]) && (parts[0] !== '' || parts.length < 2)) {
       return Promise.resolve(null);
@@ -89,6 +95,8 @@
         found.seed = value;
       } else if (key === 'seed') {
         found.refused.push('the seed ' + quoted(decoded(value)) + ' is no whole number');
+      } else if (key === 'complete') {
+        found.complete = true;
       } else if (key === 'set') {
         found.sets.push(decoded(value));
       } else if (key === 'yaml') {

@@ -308,6 +308,7 @@
           Anachron.workshop(experiment);
           Anachron.exercises(experiment);
         }
+        Anachron.offerTakeOver();
       });
     }
     return null;

@@ -12,6 +12,7 @@
     ['0', 'see the whole run'],
     ['< >', 'play slower, faster'],
     ['[ ]', 'the variant before, the next variant'],
+    ['a', 'take over the run, and act at the playhead'],
     ['l', 'lesson: stop before what decides, and ask'],
     ['p', 'large type, for a projector'],
     ['?', 'these keys']
@@ -28,9 +29,9 @@
     return one;
   }
 
-  function speedText(speed) {
+  Anachron.speedText = function (speed) {
     return speed >= 1 ? speed + '× as fast' : Math.round(1 / speed) + '× slower';
-  }
+  };
 
   /**
    * @param {!Anachron.Stage} stage
@@ -80,7 +81,7 @@
     Anachron.Stage.SPEEDS.forEach(function (one) {
       var option = document.createElement('option');
       option.value = one;
-      option.textContent = speedText(one);
+      option.textContent = Anachron.speedText(one);
       speed.appendChild(option);
     });
     speed.addEventListener('change', function () {
@@ -88,6 +89,7 @@
       stage.changed();
     });
     bar.appendChild(speed);
+    button(bar, 'Take over', 'Take over the run at this moment (a)', function () { Anachron.takeOver(); }).className = 'take';
     button(bar, 'Lesson', 'Stop before what decides, and ask (l)', function () {
       Anachron.lesson.toggle();
     });
@@ -290,7 +292,7 @@
   function keys(stage, signal) {
     document.addEventListener('keydown', function (event) {
       var tag = event.target.tagName;
-      if (event.ctrlKey || event.metaKey || event.altKey || tag === 'SELECT' || tag === 'TEXTAREA'
+      if (Anachron.takenOver || event.ctrlKey || event.metaKey || event.altKey || tag === 'SELECT' || tag === 'TEXTAREA'
           || (tag === 'INPUT' && event.target.type !== 'range' && event.target.type !== 'checkbox')) {
         return;
       }
@@ -316,6 +318,7 @@
         '>': function () { stage.faster(1); },
         '[': function () { variantBy(stage, -1); },
         ']': function () { variantBy(stage, 1); },
+        'a': function () { Anachron.takeOver(); },
         'l': function () { Anachron.lesson.toggle(); },
         'p': function () { large(stage); },
         '?': help
@@ -331,10 +334,12 @@
   /** Copies the address of the moment that is shown. */
   Anachron.share = function (button) {
     var text = button.textContent;
-    Anachron.stage.write();
+    if (!Anachron.takenOver) {
+      Anachron.stage.write();
+    }
     var address = document.createElement('span');
     address.textContent = location.href;
-    document.body.appendChild(address);
+    button.after(address);
     Anachron.copy(address, button);
     address.remove();
     setTimeout(function () { button.textContent = text; }, 1500);
@@ -356,7 +361,7 @@
       clearTimeout(timer);
       timer = setTimeout(function () {
         var moment = address();
-        if (moment !== written && (written !== '' || stage.at > 0)) {
+        if (!Anachron.takenOver && moment !== written && (written !== '' || stage.at > 0)) {
           written = moment;
           history.replaceState(null, '', moment);
         }

@@ -287,9 +287,10 @@
       var experiment = workshop.experiment;
       var variant = Anachron.stage.film.variant;
       var key = JSON.stringify(experiment.request([variant]));
-      if (workshop.surveyed === key) {
+      if (workshop.surveyed === key && workshop.signal === experiment.cancel.signal) {
         return;
       }
+      workshop.signal = experiment.cancel.signal;
       workshop.surveyed = key;
       workshop.odds.textContent = '';
       workshop.controls.forEach(function (control) { control.strip.found = new Map(); });

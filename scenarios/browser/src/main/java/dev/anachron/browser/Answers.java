@@ -23,11 +23,11 @@ public final class Answers {
     public static void main(String[] args) {}
 
     /**
-     * Answers one question: {@code run}, {@code marked}, {@code page}, {@code validate} or {@code attempt}, then the version, the scenario's name for
+     * Answers one question: {@code run}, {@code marked}, {@code page}, {@code validate}, {@code take-over} or {@code attempt}, then the version, the scenario's name for
      * commands, the seed or nothing, the number of variants, the variants, the YAML and the changes. The answer is
      * {@code wrong} and a message, or {@code ok} and the number of texts; {@code next} gives each of them, since a page
      * has millions of characters, which one text would copy again and again. An attempt has, in the place of the
-     * variants, the exercise and the scenario that it began with.
+     * variants, the exercise and the scenario that it began with; {@code take-over} has its question there.
      */
     @JSExport
     public static String answer(String question) {
@@ -37,14 +37,14 @@ public final class Answers {
         TEXTS.clear();
         List<String> parts = Arrays.asList(question.split("\0", -1));
         int yaml = VARIANTS + Integer.parseInt(parts.get(VARIANTS - 1));
-        boolean attempt = parts.get(0).equals("attempt");
+        boolean hasArguments = List.of("attempt", "take-over").contains(parts.get(0));
         Request request = new Request(
                 parts.get(yaml),
                 parts.get(2),
                 parts.get(1),
                 parts.subList(yaml + 1, parts.size()),
                 parts.get(3).isEmpty() ? null : Long.valueOf(parts.get(3)),
-                attempt ? List.of() : parts.subList(VARIANTS, yaml));
+                hasArguments ? List.of() : parts.subList(VARIANTS, yaml));
         Workbench workbench = new Workbench(Workbench.EVENTS_AT_MOST);
         try {
             switch (parts.get(0)) {
@@ -59,7 +59,8 @@ public final class Answers {
                 case "attempt" ->
                     TEXTS.add(workbench.attempt(
                             request, parts.get(VARIANTS), parts.get(VARIANTS + 1)));
-                case "validate" -> TEXTS.add(workbench.problems(request));
+                case "take-over" -> TEXTS.add(workbench.takeOver(request, parts.subList(VARIANTS, yaml)));
+case "validate" -> TEXTS.add(workbench.problems(request));
                 default -> throw new IllegalArgumentException(question);
             }
             return "ok\0" + TEXTS.size();

@@ -22,6 +22,7 @@ import dev.anachron.run.Embedded;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
+import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Courses.Practice;
 import dev.anachron.teach.course.Playground;
@@ -102,10 +103,14 @@ public final class SiteCommand extends Subcommand {
         SiteMap map = new SiteMap(
                 course,
                 parts.stream().map(part -> part.loaded().scenario().name()).toList(),
-                practices.stream().map(one -> one.lesson().scenario()).toList());
+                practices.stream().map(one -> one.lesson().scenario()).toList(),
+                challenges(course));
         try (SiteFolder folder = SiteFolder.begin(out)) {
             Site site = new Site(folder, ResultFolder.nearest(out), Version.text(), map, address);
             List<Site.Written> pages = write(site, parts, practices);
+            for (ChallengePage page : map.challenges()) {
+                site.writing(page.part(Version.text()), page.file()).call();
+            }
             for (var file :
                     Manual.files(ManualSources.shipped(), Version.text()).entrySet()) {
                 folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
@@ -173,6 +178,23 @@ public final class SiteCommand extends Subcommand {
             }
         }
         return practices;
+    }
+
+    /** As {@link #practices}, for the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
+    private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
+        // The built-in exercises would not fit a user's scenario that has a name of the catalogue.
+        Map<String, Source> fitting = new HashMap<>(sources);
+        fitting.values().removeIf(source -> syllabus == null && source.file());
+        List<ChallengePage> pages = ChallengePage.all(course, fitting);
+        for (ChallengePage page : pages) {
+            String flaw = syllabus == null ? "" : page.flaw();
+            if (!flaw.isEmpty()) {
+                throw usage(syllabus + ": " + page.challenge().scenario() + ": " + flaw);
+            }
+        }
+        return pages.stream()
+                .filter(page -> ReportPage.runs() && !sources.containsKey(page.name()))
+                .toList();
     }
 
     /**

@@ -12,7 +12,9 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -23,18 +25,28 @@ import java.util.stream.Stream;
  * @param meaning one sentence
  */
 public record AllowedSetting(String path, String values, String meaning) {
-    /** The settings of the protocol and those for the clients' reads, as far as the exercise allows them. */
+    /** Those that the exercise allows. */
     public static List<AllowedSetting> of(Exercise exercise, Setup setup) {
-        List<AllowedSetting> all = new ArrayList<>();
-        for (Setting setting : setup.cluster().protocol().settings()) {
-            all.add(below("cluster.settings", setting));
-        }
+        return byPath(setup).entrySet().stream()
+                .filter(one -> exercise.allows(one.getKey()))
+                .map(one -> new AllowedSetting(
+                        one.getKey(), values(one.getValue()), one.getValue().meaning()))
+                .toList();
+    }
+
+    /** The settings of the protocol and those for the clients' reads. */
+    public static Map<String, Setting> byPath(Setup setup) {
+        Map<String, Setting> all = new LinkedHashMap<>();
+        setup.cluster()
+                .protocol()
+                .settings()
+                .forEach(one -> all.put("cluster.settings." + one.name(), one));
         List<Setting> reading = reading(setup.cluster());
         for (ClientPlan client : setup.clients()) {
-            String path = "clients." + client.settings().id().name();
-            reading.forEach(setting -> all.add(below(path, setting)));
+            reading.forEach(
+                    one -> all.put("clients." + client.settings().id() + "." + one.name(), one));
         }
-        return all.stream().filter(setting -> exercise.allows(setting.path())).toList();
+        return all;
     }
 
     private static List<Setting> reading(Cluster cluster) {
@@ -64,10 +76,6 @@ public record AllowedSetting(String path, String values, String meaning) {
 
     private static Setting choice(String name, Stream<String> choices, String meaning) {
         return Setting.choice(name, "", choices.toList(), meaning);
-    }
-
-    private static AllowedSetting below(String path, Setting setting) {
-        return new AllowedSetting(path + "." + setting.name(), values(setting), setting.meaning());
     }
 
     private static String values(Setting setting) {

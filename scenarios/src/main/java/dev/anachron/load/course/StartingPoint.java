@@ -5,12 +5,15 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.load.yaml.Trees;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The scenario with which exercises begin: one variant, without the author's expectations and
@@ -35,6 +38,35 @@ public final class StartingPoint {
                 new Source(source.name(), loaded.variantYaml(name)), "a scenario", new Problems());
         for (String key : TOLD) {
             plain = plain.without(key);
+        }
+        return TreeWriter.write(plain);
+    }
+
+    /**
+     * The first selected variant for a reader who takes it over. It gives the same run, but every fault is a line of its
+     * own, and no text remains that an action could make false.
+     *
+     * @throws InvalidScenarioException when the scenario cannot be loaded
+     */
+    public static String forActions(Source source, Overrides overrides)
+            throws InvalidScenarioException {
+        String drawn = ScenarioLoader.load(source, overrides).drawnYaml();
+        Tree.Mapping plain = TreeParser.parseFile(
+                new Source(source.name(), drawn), "a scenario", new Problems());
+        for (String key : Stream.concat(
+                        TOLD.stream(), Stream.of("question", "story", "about", "written-for"))
+                .toList()) {
+            plain = plain.without(key);
+        }
+        for (String key : List.of("script", "faults")) {
+            List<Tree.Mapping> lines =
+                    Fields.itemsOnly(plain.value(key), key, new Problems()).stream()
+                            .map(line -> Tree.mappingOf(line, line.place()).without("note"))
+                            .filter(line -> line.entries().size() > 1)
+                            .toList();
+            plain = lines.isEmpty()
+                    ? plain.without(key)
+                    : plain.with(new Trees(plain.place()).entry(key, lines));
         }
         return TreeWriter.write(plain);
     }

@@ -10,13 +10,19 @@ import java.util.SortedMap;
  *
  * @param title the name of the course
  * @param lessons in teaching order
+ * @param challenges the "Break it" exercises
  * @param levels by name of a scenario, how much it asks of its readers; the others are {@link Level#SECOND}
  * @param choices kinds of data
  */
 public record Syllabus(
-        String title, List<Lesson> lessons, SortedMap<String, Level> levels, List<Choice> choices) {
+        String title,
+        List<Lesson> lessons,
+        List<Challenge> challenges,
+        SortedMap<String, Level> levels,
+        List<Choice> choices) {
     public Syllabus {
         lessons = List.copyOf(lessons);
+        challenges = List.copyOf(challenges);
         choices = List.copyOf(choices);
     }
 

@@ -19,16 +19,17 @@ import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.spi.Spelling;
 import dev.anachron.text.Place;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a syllabus, or one exercise of it. */
 public final class SyllabusReader {
-    private static final List<String> KEYS = List.of("course", "lessons", "levels", "choices");
+    private static final List<String> KEYS =
+            List.of("course", "lessons", "break-it", "levels", "choices");
     private static final List<String> LESSON_KEYS =
             List.of("scenario", "part", "teaches", "start", "exercises", "questions");
     private static final List<String> QUESTION_KEYS = List.of("ask", "answer", "run", "variant");
@@ -88,7 +89,17 @@ public final class SyllabusReader {
                 "lessons", "a lesson", LESSON_KEYS, one -> lessons.add(lesson(one, scenarios)));
         List<Choice> choices = new ArrayList<>();
         fields.eachMap("choices", "a choice", CHOICE_KEYS, one -> choices.add(choice(one)));
-        Syllabus syllabus = new Syllabus(title, lessons, levels(fields, scenarios), choices);
+        List<Challenge> challenges = new ArrayList<>();
+        fields.eachMap("break-it", ChallengeReader.WHAT, ChallengeReader.KEYS, one -> {
+            Challenge challenge = ChallengeReader.read(one);
+            if (!challenge.scenario().isEmpty()) {
+                problems.checkName(
+                        one.placeOf("scenario"), "scenario", challenge.scenario(), scenarios);
+            }
+            challenges.add(challenge);
+        });
+        Syllabus syllabus =
+                new Syllabus(title, lessons, challenges, levels(fields, scenarios), choices);
         problems.throwIfAny();
         return syllabus;
     }
@@ -126,6 +137,16 @@ public final class SyllabusReader {
 
     private Exercise exercise(Fields fields) {
         String task = fields.require("task", "Make every read fresh.", String::strip, "");
+        return new Exercise(
+                task,
+                fields.read("hint", String::strip, ""),
+                Fields.scalars(fields.find("change"), text -> text, problems),
+                goal(fields),
+                changes(fields, "solution"));
+    }
+
+    static String goal(Fields fields) {
+        Problems problems = fields.problems();
         Tree goal = fields.need("goal", "{ stale-reads: \"= 0\" }");
         if (goal != null && !(goal instanceof Mapping)) {
             problems.wrongKind(goal, "'goal'", "expectations such as { stale-reads: \"= 0\" }");
@@ -134,17 +155,13 @@ public final class SyllabusReader {
             new ExpectReader(problems, known.checkers(), known.checkers(), known.measures())
                     .read(goal);
         }
-        return new Exercise(
-                task,
-                fields.read("hint", String::strip, ""),
-                Fields.scalars(fields.find("change"), text -> text, problems),
-                goal == null ? "" : TreeWriter.flow(goal),
-                changes(fields.find("solution")));
+        return goal == null ? "" : TreeWriter.flow(goal);
     }
 
-    private List<String> changes(@Nullable Tree solution) {
+    static List<String> changes(Fields fields, String key) {
         String expected = "changes such as { cluster.settings.reads: lease }";
-        return Fields.entries(solution, "'solution'", expected, problems).stream()
+        return Fields.entries(fields.find(key), "'" + key + "'", expected, fields.problems())
+                .stream()
                 .map(entry -> entry.key() + "=" + TreeWriter.flow(entry.value()))
                 .toList();
     }

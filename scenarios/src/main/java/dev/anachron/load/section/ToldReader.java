@@ -50,7 +50,11 @@ public final class ToldReader {
                     "variant",
                     Syntax.any(),
                     "The variant that it is about. Default: the scenario as written."),
-            new Key("at", Syntax.any(), "When it is asked. Default: when a promise breaks."));
+            new Key("at", Syntax.any(), "When it is asked. Default: when a promise breaks."),
+            new Key(
+                    "decided-at",
+                    Syntax.any(),
+                    "Where the lesson stops after the answer. Default: when the promise has broken, or else at the end of the next operation."));
 
     private static final List<String> KEYS = Key.names(QUESTION);
 
@@ -281,7 +285,13 @@ public final class ToldReader {
                 ask,
                 choices(fields, right),
                 right,
-                reason);
+                reason,
+                fields.read("decided-at", Quantities::duration, Question.DECISIVE));
+        if (question.decidedNanos() >= 0 && question.decidedNanos() <= question.atNanos()) {
+            problems.add(
+                    fields.placeOf("decided-at"),
+                    "the answer would come before the question; expected a moment after 'at'");
+        }
         return problems.all().size() == before ? question : null;
     }
 

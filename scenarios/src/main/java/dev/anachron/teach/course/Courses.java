@@ -1,5 +1,6 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -14,6 +15,7 @@ import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.run.Embedded;
 import dev.anachron.text.Resources;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The syllabus of the catalogue, and the pages for its exercises. */
@@ -46,18 +48,20 @@ public final class Courses {
     /** The page for a lesson's exercises, with the scenario with which they begin and an editor. */
     public static Practice practice(Lesson lesson, Source source, String version)
             throws InvalidScenarioException {
-        return new Practice(lesson, editor(start(lesson, source), version, lesson));
+        return new Practice(lesson, editor(start(lesson, source), version, lesson, request -> {}));
     }
 
     /** A page that begins with the text of its scenario. */
-    static Site.Part editor(Source start, String version, @Nullable Lesson lesson)
+    static Site.Part editor(
+            Source start, String version, @Nullable Lesson lesson, Consumer<JsonObject> more)
             throws InvalidScenarioException {
         Loaded loaded = ScenarioLoader.load(start, Overrides.NONE);
         long seed = loaded.scenario().seed();
-        String request =
-                Embedded.of(start, Overrides.NONE, start.name(), version, seed, true, lesson);
+        JsonObject request =
+                Embedded.request(start, Overrides.NONE, start.name(), version, seed, true, lesson);
+        more.accept(request);
         String command = "anachron run " + start.name() + " --seed " + seed;
-        return new Site.Part("", loaded, command, request);
+        return new Site.Part("", loaded, command, request.pretty());
     }
 
     private static Source start(Lesson lesson, Source source) throws InvalidScenarioException {

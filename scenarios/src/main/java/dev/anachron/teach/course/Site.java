@@ -155,6 +155,13 @@ public final class Site {
                 map.catalogue(),
                 chapters.isEmpty() ? "" : map.syllabus().title(),
                 chapters,
+                map.challenges().stream()
+                        .map(one -> new SiteView.BreakIt(
+                                one.name(),
+                                one.file(),
+                                one.challenge().title(),
+                                one.challenge().task()))
+                        .toList(),
                 map.syllabus().choices().stream()
                         .map(choice -> new Advice(
                                 choice.data(),

@@ -14,12 +14,17 @@ import java.util.List;
  * @param scenarios the names of its scenarios
  * @param exercises the names of the scenarios whose exercises have a page
  */
-public record SiteMap(Syllabus syllabus, List<String> scenarios, List<String> exercises) {
+public record SiteMap(
+        Syllabus syllabus,
+        List<String> scenarios,
+        List<String> exercises,
+        List<ChallengePage> challenges) {
     private static final String CATALOGUE = "catalogue";
 
     public SiteMap {
         scenarios = List.copyOf(scenarios);
         exercises = List.copyOf(exercises);
+        challenges = List.copyOf(challenges);
     }
 
     /** The file of a scenario's page. */
@@ -46,7 +51,13 @@ public record SiteMap(Syllabus syllabus, List<String> scenarios, List<String> ex
             String practice = exercisesOf(lessons.get(i));
             if (file.equals(lesson) || file.equals(practice)) {
                 String next = i + 1 < lessons.size() ? page(lessons.get(i + 1).scenario()) : "";
-                return new LessonLinks(i + 1, lessons.size(), lesson, practice, next);
+                String scenario = lessons.get(i).scenario();
+                String challenge = challenges.stream()
+                        .filter(one -> one.challenge().scenario().equals(scenario))
+                        .map(ChallengePage::file)
+                        .findFirst()
+                        .orElse("");
+                return new LessonLinks(i + 1, lessons.size(), lesson, practice, challenge, next);
             }
         }
         return LessonLinks.NONE;

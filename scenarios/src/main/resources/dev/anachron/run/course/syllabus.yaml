@@ -292,6 +292,111 @@ lessons:
         hint: Read committed lets two sales read the same number.
         solution: { cluster.settings.isolation: snapshot-isolation }
 
+break-it:
+  - scenario: dethroned-leader
+    title: A stale read at a dethroned leader
+    task: This Raft leader answers reads from its own copy. Let a client read a value that was already overwritten.
+    hint: A leader that is cut off from the other nodes does not learn that they have elected a new one.
+    set:
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: c1 }, { name: c2 }]
+      script: [{ at: 600ms, client: c1, write: { x: 1 } }]
+      faults: []
+    from: 1s
+    actions: [cut, timeout, read, write]
+    at-most: 4
+    goal: { linearizable: violated }
+    settings:
+      cluster.settings.election-timeout: [5s..6s]
+      cluster.settings.reads: [read-index, lease, log]
+      cluster.settings.tell-commit: [true]
+    solution:
+      - { at: 1s, partition: [[n3], [n1, n2]] }
+      - { at: 2s, client: c2, write: { x: 2 }, asks: n1 }
+      - { at: 3s, client: c1, read: x, asks: n3 }
+
+  - scenario: monotonic-reads
+    title: A read that goes back in time
+    task: Any replica answers the reads of c2. Let c2 read a new value, and then an older one.
+    hint: One replica must miss a write. The order of the two reads matters.
+    set:
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: c1 }, { name: c2, consistency: eventual, guarantee: none }]
+      script: [{ at: 600ms, client: c1, write: { x: 1 } }]
+    from: 1s
+    actions: [cut, lose, hold, read, write]
+    at-most: 5
+    goal: { monotonic-reads: violated }
+    settings:
+      clients.c1.guarantee: [monotonic-reads]
+      clients.c2.guarantee: [read-your-writes, monotonic-reads]
+    solution:
+      - { at: 1s, partition: [[n3], [n1, n2]] }
+      - { at: 2s, client: c1, write: { x: 2 }, asks: n1 }
+      - { at: 3s, client: c2, read: x, asks: n1 }
+      - { at: 4s, client: c2, read: x, asks: n3 }
+
+  - scenario: async-failover
+    title: A lost write after a failover
+    task: This primary acknowledges a write before its backups have it. Let an acknowledged write be lost.
+    hint: Keep the write from the backups, until one of them has taken over.
+    set:
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: c1 }, { name: c2 }]
+      faults: []
+    from: 1s
+    actions: [cut, lose, crash, restart, read, write]
+    at-most: 5
+    goal: { durability: violated }
+    settings:
+      cluster.settings.heartbeat: [20ms]
+      cluster.settings.replication: [semi-sync, sync]
+    solution:
+      - { at: 1s, for: 1s, partition: [[n1], [n2, n3]] }
+      - { at: 1100ms, client: c1, write: { x: 1 }, asks: n1 }
+
+  - scenario: gc-pause-lock
+    title: Two holders of a lock
+    task: The lock has a lease of 1 s. Let the storage take a write of one client after the other one has got the lock.
+    hint: A client checks its lease before it sends a write. It cannot know when the write will arrive.
+    set:
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: c1, retry: 3s, timeout: 10s }, { name: c2, retry: 3s, timeout: 10s }]
+      faults: []
+    actions: [lock, write, cut, pause, hold]
+    at-most: 7
+    goal: { mutual-exclusion: violated }
+    settings:
+      cluster.settings.lease: [1m]
+      cluster.settings.fencing: [token]
+      cluster.settings.register: [true]
+    solution:
+      - { at: 100ms, client: c1, acquire: lock }
+      - { at: 200ms, for: 2s, partition: [[c1], [lock, storage]] }
+      - { at: 300ms, client: c1, locked-write: { x: 1 } }
+      - { at: 1300ms, client: c2, acquire: lock }
+
+  - scenario: blocked-coordinator
+    title: A blocked two-phase commit
+    task: >-
+      Bern coordinates a transfer of Anna to Rome. Soon Ben will pay within Rome, which must stay up. Block his payment
+      for more than two seconds, and then let it succeed.
+    hint: Step from message to message. Once Rome has voted, it must keep its locks until it hears the decision.
+    set: { duration: 10s, faults: [] }
+    from: 10ms
+    actions: [crash, restart]
+    at-most: 2
+    goal: { latency.write.max: "> 2s" }
+    settings:
+      cluster.settings.lock-timeout: [100ms]
+      cluster.settings.decisions: [replicated]
+    solution:
+      - { at: 47ms, for: 4s, crash: bern }
+
 levels:
   first:
     - monotonic-reads

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A Raft server whose log belongs to another protocol. That one executes the entries. */
 public final class LogServer implements ReplicatedLog {
-    /** The messages between the servers of a group. */
-    public static final List<Class<? extends Message>> MESSAGES = List.of(RaftMessage.class);
 
     private final RaftNode raft;
     private final Server server;

@@ -24,7 +24,7 @@ record ShardedTransactions(
         Shards shards,
         Shares shares,
         ReplicatedLog.Maker log,
-        List<Class<? extends Message>> logMessages)
+        Protocol logProtocol)
         implements Protocol {
     private static final Comparator<Version> UP_TO_DATE =
             Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
@@ -66,14 +66,15 @@ record ShardedTransactions(
 
     @Override
     public List<Class<? extends Message>> messages() {
-        return Stream.concat(single.messages().stream(), logMessages.stream())
+        return Stream.concat(single.messages().stream(), logProtocol.messages().stream())
                 .<Class<? extends Message>>map(type -> type)
                 .toList();
     }
 
     @Override
     public List<Class<? extends Timer>> timers() {
-        return single.timers();
+        return Stream.concat(single.timers().stream(), logProtocol.timers().stream())
+                .toList();
     }
 
     /** A client brings a transaction to the leader of the shard that keeps its first object. */

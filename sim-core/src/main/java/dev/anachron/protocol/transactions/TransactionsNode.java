@@ -170,6 +170,7 @@ final class TransactionsNode implements Node {
     @Override
     public NodeState state() {
         NodeState.Fields fields = new NodeState.Fields()
+                .put("locks", participant.locks.held().size())
                 .put("objects", participant.table.size())
                 .count("transactions", coordinator.running.size());
         for (Branch branch : participant.branches.values()) {
@@ -185,7 +186,15 @@ final class TransactionsNode implements Node {
                 .locks
                 .waiting()
                 .forEach(lock -> fields.put(lock.owner().text() + " waits", "for " + name(lock)));
-        return new NodeState("database", 0, false, fields.list(), List.of(), RoleKind.OTHER);
+        boolean inDoubt =
+                participant.branches.values().stream().anyMatch(branch -> branch.prepared);
+        return new NodeState(
+                inDoubt ? "voted, waits" : "database",
+                0,
+                false,
+                fields.list(),
+                List.of(),
+                RoleKind.OTHER);
     }
 
     private static String name(Lock lock) {

@@ -144,15 +144,14 @@ public final class TransactionsProtocol implements Protocol {
     }
 
     private final ReplicatedLog.Maker log;
-    private final List<Class<? extends Message>> logMessages;
+    private final Protocol logProtocol;
     /** The nodes of a run share it, since it takes time to make. */
     private @Nullable Shares shares;
 
     /** A database whose shards, if there are any, keep their data in such logs. */
-    public TransactionsProtocol(
-            ReplicatedLog.Maker log, List<Class<? extends Message>> logMessages) {
+    public TransactionsProtocol(ReplicatedLog.Maker log, Protocol logProtocol) {
         this.log = log;
-        this.logMessages = logMessages;
+        this.logProtocol = logProtocol;
     }
 
     @Override
@@ -220,13 +219,13 @@ public final class TransactionsProtocol implements Protocol {
     @Override
     public Protocol sharded(Shards shards) {
         List<NodeId> names = shards.all().stream().map(ReplicatedNode::name).toList();
-        return new ShardedTransactions(this, shards, Shares.of(names), log, logMessages);
+        return new ShardedTransactions(this, shards, Shares.of(names), log, logProtocol);
     }
 
     /** A new object, since it remembers the cluster of its run. */
     @Override
     public Protocol opened() {
-        return new TransactionsProtocol(log, logMessages);
+        return new TransactionsProtocol(log, logProtocol);
     }
 
     @Override

@@ -1,0 +1,100 @@
+package dev.anachron.teach.course;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.course.ActionKind;
+import dev.anachron.load.course.Challenge;
+import dev.anachron.load.course.ChallengeReader;
+import dev.anachron.load.course.StartingPoint;
+import dev.anachron.load.course.Syllabus;
+import dev.anachron.teach.takeover.ChallengeJudge;
+import dev.anachron.teach.takeover.TakenOver;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The page of a "Break it" exercise.
+ *
+ * @param name that of its file, without the extension
+ * @param start the scenario that readers take over
+ */
+public record ChallengePage(Challenge challenge, String name, String start) {
+    /** The pages of the exercises whose scenario is among these sources. */
+    public static List<ChallengePage> all(Syllabus syllabus, Map<String, Source> sources)
+            throws InvalidScenarioException {
+        List<ChallengePage> pages = new ArrayList<>();
+        Map<String, Integer> counts = new HashMap<>();
+        for (Challenge one : syllabus.challenges()) {
+            Source source = sources.get(one.scenario());
+            if (source != null) {
+                int nth = counts.merge(one.scenario(), 1, Integer::sum);
+                String start = TakenOver.of(
+                                StartingPoint.forActions(source, Overrides.NONE), one.start())
+                        .yaml();
+                pages.add(new ChallengePage(
+                        one, "break-" + one.scenario() + (nth == 1 ? "" : "-" + nth), start));
+            }
+        }
+        return pages;
+    }
+
+    public String file() {
+        return SiteMap.page(name);
+    }
+
+    public Site.Part part(String version) throws InvalidScenarioException {
+        JsonObject told = new JsonObject()
+                .put("name", name)
+                .put("title", challenge.title())
+                .put("task", challenge.task())
+                .put("hint", challenge.hint())
+                .put("fromNanos", challenge.fromNanos())
+                .put("atMost", challenge.atMost())
+                .put("text", ChallengeReader.text(challenge));
+        challenge.actions().stream().map(ActionKind::word).forEach(told.putArray("kinds")::add);
+        return Courses.editor(
+                new Source(name + ".yaml", start),
+                version,
+                null,
+                request -> request.set("challenge", told));
+    }
+
+    /** Why the exercise does not work; empty if it does. */
+    public String flaw() throws InvalidScenarioException {
+        for (var setting : challenge.settings().entrySet()) {
+            for (String value : setting.getValue()) {
+                ScenarioLoader.load(
+                        new Source(name + ".yaml", start),
+                        new Overrides(List.of(setting.getKey() + "=" + value), null, List.of()));
+            }
+        }
+        String exercise = "the exercise '" + challenge.title() + "' ";
+        if (challenge.fromNanos() >= TakenOver.of(start, List.of()).setup().durationNanos()) {
+            return exercise + "begins after the end of its run";
+        } else if (attack(List.of()) != ChallengeJudge.Result.NOT_REACHED) {
+            return exercise + "reaches its goal without any action";
+        }
+        return challenge.solution().isEmpty()
+                ? ""
+                : switch (attack(challenge.solution())) {
+                    case REACHED -> "";
+                    case NOT_ALLOWED ->
+                        exercise + "has a solution that 'actions' or 'at-most' does not allow";
+                    case UNAVOIDABLE ->
+                        exercise
+                                + "has no setting that withstands its solution and still serves clients";
+                    default -> exercise + "has a solution that does not reach the goal";
+                };
+    }
+
+    private ChallengeJudge.Result attack(List<String> actions) throws InvalidScenarioException {
+        return new ChallengeJudge(challenge, start, actions, events -> {}).attack(SimTime.LAST);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.course.ActionKind;
+import dev.anachron.load.course.Challenge;
+import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.scenario.Setup;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Decides how far a reader has come in a "Break it" exercise.
+ *
+ * @param start the scenario with which it begins
+ * @param actions the reader's, each as {@code path=value}
+ */
+public record ChallengeJudge(
+        Challenge challenge, String start, List<String> actions, LongConsumer overseer) {
+    /** The state of an exercise. */
+    public enum Result {
+        NOT_ALLOWED("The exercise does not allow these actions."),
+        NOT_REACHED("The goal is not reached so far."),
+        UNAVOIDABLE(
+                "That does harm, but none of the exercise's settings could prevent it. Undo, and find another way."),
+        REACHED("You broke it. Now find the settings that withstand the same actions."),
+        STILL_BROKEN("With these settings, the same actions still break it."),
+        NOT_SERVING(
+                "That prevents the harm, but the cluster stops serving: another client would get no answer for 2 s. Find settings with which it goes on."),
+        MISSED(
+                "With these settings, one of your actions has no effect, so the run proves nothing."),
+        SOLVED("Solved: these settings withstand your actions, and the cluster still serves.");
+
+        private final String sentence;
+
+        Result(String sentence) {
+            this.sentence = sentence;
+        }
+
+        public String sentence() {
+            return sentence;
+        }
+    }
+
+    /** Whether the actions have reached the goal by this moment, in a way that some setting withstands. */
+    public Result attack(long atNanos) throws InvalidScenarioException {
+        if (!isAllowed()) {
+            return Result.NOT_ALLOWED;
+        }
+        TakenOver attacked = with(List.of());
+        if (!attacked.judge(attacked.until(atNanos, overseer).run()).met()) {
+            return Result.NOT_REACHED;
+        }
+        for (List<String> settings : combinations()) {
+            if (withstands(settings, atNanos)) {
+                return Result.REACHED;
+            }
+        }
+        return Result.UNAVOIDABLE;
+    }
+
+    private boolean withstands(List<String> settings, long atNanos) {
+        try {
+            return defence(settings, atNanos) == Result.SOLVED;
+        } catch (InvalidScenarioException e) {
+            return false; // some values exclude each other
+        }
+    }
+
+    /**
+     * Whether settings withstand the actions to the end of the run.
+     *
+     * @param atNanos a moment by which the actions had reached the goal
+     */
+    public Result defence(List<String> settings, long atNanos) throws InvalidScenarioException {
+        TakenOver attacked = with(List.of());
+        Run attack = attacked.until(atNanos, overseer).run();
+        if (!isAllowed() || combinations().stream().noneMatch(one -> one.containsAll(settings))) {
+            return Result.NOT_ALLOWED;
+        } else if (!attacked.judge(attack).met()) {
+            return Result.NOT_REACHED;
+        }
+        TakenOver defended = with(settings);
+        if (!avoidsGoal(defended, defended.until(atNanos, overseer).run())) {
+            return Result.STILL_BROKEN;
+        }
+        Run whole = defended.until(SimTime.LAST, overseer).run();
+        if (!avoidsGoal(defended, whole)) {
+            return Result.STILL_BROKEN;
+        }
+        for (long nanos : moments(attack, attacked.setup())) {
+            if (served(defended, nanos) < served(attacked, nanos)) {
+                return Result.NOT_SERVING;
+            }
+        }
+        boolean missed = attack.faults().stream()
+                .anyMatch(fault -> fault.hadEffect()
+                        && whole.faults().stream()
+                                .noneMatch(one ->
+                                        one.planned() == fault.planned() && one.hadEffect()));
+        return missed ? Result.MISSED : Result.SOLVED;
+    }
+
+    private static boolean avoidsGoal(TakenOver scenario, Run run) {
+        Judged judged = scenario.judge(run);
+        return judged.expectations().stream()
+                .noneMatch(one -> one.met() || Judgement.undecided(judged, one));
+    }
+
+    /** The moments of all lines of the scenario so far, and that of the harm. */
+    private static List<Long> moments(Run attack, Setup setup) {
+        return Stream.of(
+                        setup.script().stream().map(Setup.ScriptStep::atNanos),
+                        setup.faults().stream().map(Setup.PlannedFault::atNanos),
+                        Stream.of(attack.simulatedNanos()))
+                .flatMap(some -> some)
+                .filter(nanos -> nanos <= attack.simulatedNanos())
+                .distinct()
+                .toList();
+    }
+
+    private long served(TakenOver scenario, long atNanos) {
+        return ProbeClient.served(
+                ProbeClient.run(scenario.setup(), scenario.seed(), atNanos, overseer));
+    }
+
+    private boolean isAllowed() {
+        int count = 0;
+        for (String action : actions) {
+            Tree.Entry change = SetOption.parse(action, new Problems());
+            if (change == null || !challenge.actions().contains(ActionKind.of(change.value()))) {
+                return false;
+            }
+            // A stored solution may begin and end a fault in one line.
+            count += change.key().endsWith("+") && Tree.keysOf(change.value()).contains("for")
+                    ? 2
+                    : 1;
+        }
+        return count <= challenge.atMost();
+    }
+
+    /** The scenario with these settings and the actions, which expects the goal. */
+    public TakenOver with(List<String> settings) throws InvalidScenarioException {
+        List<String> changes = new ArrayList<>(settings);
+        changes.addAll(actions);
+        changes.add("expect=" + challenge.goal());
+        return TakenOver.of(start, changes);
+    }
+
+    /** All choices of settings, also those that leave some as they are; the smallest first. */
+    private List<List<String>> combinations() {
+        List<List<String>> all = new ArrayList<>(List.of(List.of()));
+        challenge.settings().forEach((path, values) -> {
+            for (List<String> before : List.copyOf(all)) {
+                values.forEach(value ->
+                        all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value))
+                                .toList()));
+            }
+        });
+        return all.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();
+    }
+}

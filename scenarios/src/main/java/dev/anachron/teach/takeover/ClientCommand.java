@@ -1,0 +1,193 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.Statement;
+import dev.anachron.base.Value;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.scenario.Setup;
+import dev.anachron.text.Place;
+import dev.anachron.workload.Values;
+import dev.anachron.workload.Workload;
+import dev.anachron.workload.WorkloadKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that readers can give to a client.
+ *
+ * @param label its words on a button
+ * @param entry the command in a line of the script
+ */
+record ClientCommand(String label, Command command, Tree.Entry entry) {
+    private static final Trees TREES = new Trees(Place.option(""));
+    private static final int OBJECTS_AT_MOST = 2;
+    private static final int SAMPLES = 20;
+    private static final long AMOUNT = 10;
+
+    /** Values from here on are easy to tell from those of workloads. */
+    private static final long BESIDE_WORKLOADS = 100_001;
+
+    /** Commands for the first objects that the scenario uses, and of their types. A change comes first. */
+    static List<ClientCommand> all(Setup setup) {
+        List<Command> used = used(setup);
+        long value = freshValue(setup);
+        Setup.Cluster cluster = setup.cluster();
+        if (cluster.transactions()) {
+            return transactions(used, value, cluster.settings().has("initially"));
+        }
+        boolean locks = cluster.service(cluster.shards().all().get(0)).keepsLocks();
+        String lock = used.stream()
+                .filter(Command::locks)
+                .map(Command::key)
+                .findFirst()
+                .orElse("lock");
+        List<ClientCommand> all = new ArrayList<>();
+        if (locks) {
+            all.add(new ClientCommand(
+                    "Take the lock", new Command.Acquire(lock), TREES.entry("acquire", lock)));
+            all.add(new ClientCommand(
+                    "Give the lock back",
+                    new Command.Release(lock, Command.Write.OWN_TOKEN),
+                    TREES.entry("release", lock)));
+        }
+        for (String key : objects(
+                used.stream().filter(one -> !one.locks()).map(Command::key), List.of("x"))) {
+            Command like = used.stream()
+                    .filter(one -> one.key().equals(key) && !one.readsOnly())
+                    .findFirst()
+                    .orElse(null);
+            if (!(like instanceof Command.Append)) { // a script cannot append
+                all.add(change(key, value, like, locks));
+            }
+            all.add(new ClientCommand(
+                    "Read " + key, new Command.Read(key), TREES.entry("read", key)));
+        }
+        return all;
+    }
+
+    private static List<Command> used(Setup setup) {
+        List<Command> used = new ArrayList<>();
+        setup.script().forEach(step -> used.add(step.command()));
+        RandomStream random = RandomStream.root(0);
+        for (Setup.ClientPlan client : setup.clients()) {
+            WorkloadKind kind = client.workload();
+            if (kind != null && !client.hasSession()) {
+                Workload workload = kind.factory().apply(client.workloadSettings(), 1);
+                workload.share(new Values());
+                for (int i = 0; i < SAMPLES; i++) {
+                    used.add(workload.next(random));
+                }
+            }
+        }
+        return used;
+    }
+
+    /** Checkers tell writes apart by their values. */
+    private static long freshValue(Setup setup) {
+        Set<Value> taken = setup.script().stream()
+                .flatMap(step -> values(step.command()))
+                .collect(Collectors.toSet());
+        long value = setup.clients().stream().anyMatch(client -> client.workload() != null)
+                ? BESIDE_WORKLOADS
+                : 1;
+        while (taken.contains(Value.of(value))) {
+            value++;
+        }
+        return value;
+    }
+
+    private static Stream<Value> values(Command command) {
+        if (command instanceof Command.Transaction transaction) {
+            return transaction.statements().stream()
+                    .map(one -> one instanceof Statement.Write write
+                            ? Value.of(write.value())
+                            : one instanceof Statement.Append append
+                                    ? Value.of(append.item())
+                                    : Value.NIL);
+        } else if (command instanceof Command.CompareAndSet swap) {
+            return Stream.of(swap.value());
+        }
+        return Stream.of(
+                command instanceof Command.Insert insert
+                        ? insert.item()
+                        : command.appliedTo(Value.NIL));
+    }
+
+    private static List<String> objects(Stream<String> used, List<String> otherwise) {
+        List<String> keys = used.distinct().limit(OBJECTS_AT_MOST).sorted().toList();
+        return keys.isEmpty() ? otherwise : keys;
+    }
+
+    private static ClientCommand change(
+            String key, long value, @Nullable Command like, boolean locks) {
+        if (like instanceof Command.Add) {
+            return new ClientCommand(
+                    "Add 1 to " + key,
+                    new Command.Add(key, 1, true),
+                    TREES.entry("add", TREES.map(key, 1)));
+        } else if (like instanceof Command.Insert || like instanceof Command.Remove) {
+            return new ClientCommand(
+                    "Put " + value + " into " + key,
+                    new Command.Insert(key, Value.of(value)),
+                    TREES.entry("insert", TREES.map(key, value)));
+        }
+        return new ClientCommand(
+                "Write " + key + " = " + value,
+                new Command.Write(
+                        key,
+                        Value.of(value),
+                        locks ? Command.Write.OWN_TOKEN : Command.Write.NO_TOKEN),
+                TREES.entry(locks ? "locked-write" : "write", TREES.map(key, value)));
+    }
+
+    private static List<ClientCommand> transactions(
+            List<Command> used, long value, boolean accounts) {
+        List<Statement> known = used.stream()
+                .flatMap(one -> ((Command.Transaction) one).statements().stream())
+                .filter(one -> one.writes() || one instanceof Statement.Read)
+                .toList();
+        List<String> keys = objects(known.stream().map(Statement::target), List.of("x", "y"));
+        List<Statement> reads =
+                keys.stream().<Statement>map(Statement.Read::new).toList();
+        boolean lists = known.stream().anyMatch(Statement.Append.class::isInstance);
+        String both = String.join(" and ", keys);
+        List<ClientCommand> all = new ArrayList<>();
+        if (accounts && !lists && keys.size() == 2) {
+            all.add(transaction(
+                    "Move " + AMOUNT + " from " + keys.get(0) + " to " + keys.get(1),
+                    reads,
+                    new Statement.Change(keys.get(0), -AMOUNT),
+                    new Statement.Change(keys.get(1), AMOUNT)));
+        } else {
+            for (String key : keys) {
+                boolean list = known.stream()
+                                .anyMatch(one -> one instanceof Statement.Append
+                                        && one.target().equals(key))
+                        || (lists
+                                && known.stream()
+                                        .noneMatch(one ->
+                                                one.writes() && one.target().equals(key)));
+                Statement change =
+                        list ? new Statement.Append(key, value) : new Statement.Write(key, value);
+                all.add(transaction("Read " + both + ", then " + change.text(), reads, change));
+            }
+        }
+        all.add(transaction("Read " + both, reads));
+        return all;
+    }
+
+    private static ClientCommand transaction(
+            String label, List<Statement> reads, Statement... changes) {
+        List<Statement> all = Stream.concat(reads.stream(), Stream.of(changes)).toList();
+        return new ClientCommand(
+                label,
+                new Command.Transaction(all),
+                TREES.entry("transaction", all.stream().map(Statement::text).toList()));
+    }
+}

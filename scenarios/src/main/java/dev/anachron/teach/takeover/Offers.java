@@ -1,0 +1,328 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.RunSoFar;
+import dev.anachron.engine.RunSoFar.ActiveFault;
+import dev.anachron.engine.RunSoFar.Party;
+import dev.anachron.fault.Faults;
+import dev.anachron.fault.clock.ClockFault;
+import dev.anachron.history.Operation;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.network.Envelope;
+import dev.anachron.scenario.Setup;
+import dev.anachron.text.Place;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+
+/** The actions that can have an effect at the end of a run so far. */
+public final class Offers {
+    private static final Trees TREES = new Trees(Place.option(""));
+
+    /** The page draws no more clients and messages than these. */
+    private static final int CLIENTS_AT_MOST = 8;
+
+    private static final int MESSAGES_AT_MOST = 200;
+    private static final String RESTART = "Restart";
+
+    private final TakenOver scenario;
+    private final Setup setup;
+    private final RunSoFar now;
+    private final long atNanos;
+    private final List<Party> parties = new ArrayList<>();
+    private final List<Offer> all = new ArrayList<>();
+
+    public Offers(TakenOver scenario, RunSoFar now, LongConsumer overseer) {
+        this.scenario = scenario;
+        this.setup = scenario.setup();
+        this.now = now;
+        this.atNanos = freeInstant(now.run());
+        if (atNanos >= Math.min(setup.durationNanos(), setup.finalReads().healNanos())) {
+            return;
+        }
+        int count = setup.cluster().nodes().size();
+        List<Party> nodes = now.parties().subList(0, count);
+        List<Party> clients = now.parties().stream()
+                .skip(count)
+                .sorted(Comparator.comparing(Party::id))
+                .limit(CLIENTS_AT_MOST)
+                .toList();
+        parties.addAll(nodes);
+        parties.addAll(clients);
+        boolean wallClocks = readsWallClocks(overseer);
+        List<ClientCommand> commands = ClientCommand.all(setup);
+        now.faults().forEach(this::offerEnd);
+        nodes.forEach(node -> offerAtNode(node, wallClocks));
+        clients.forEach(client -> offerAtClient(client, commands));
+        offerAtMessages();
+    }
+
+    /** A line of a scenario acts before the other events of its instant, which the reader has already seen. */
+    private static long freeInstant(Run run) {
+        long lastNanos = 0;
+        for (TraceEvent event : run.trace().events()) {
+            lastNanos = event.atNanos();
+        }
+        return run.simulatedNanos() + (lastNanos < run.simulatedNanos() ? 0 : SimTime.MICRO);
+    }
+
+    /** The moment of all these actions. */
+    public long atNanos() {
+        return atNanos;
+    }
+
+    /** That moment as a scenario writes it. */
+    public String at() {
+        return Quantities.durationText(atNanos);
+    }
+
+    /** All but cuts, whose groups the reader chooses from {@link #links}. */
+    public List<Offer> all() {
+        return List.copyOf(all);
+    }
+
+    /** For each party, those that its messages still reach. Clients send nothing to each other. */
+    public Map<NodeId, List<NodeId>> links() {
+        Set<Run.Gripped> cut = now.faults().stream()
+                .flatMap(fault -> fault.report().links().stream())
+                .collect(Collectors.toSet());
+        List<NodeId> nodes = setup.cluster().nodes();
+        List<NodeId> ids = parties.stream().map(Party::id).toList();
+        Map<NodeId, List<NodeId>> links = new LinkedHashMap<>();
+        for (NodeId from : ids) {
+            links.put(
+                    from,
+                    (nodes.contains(from) ? ids : nodes)
+                            .stream()
+                                    .filter(to -> !to.equals(from)
+                                            && !cut.contains(new Run.Gripped(from, to, true)))
+                                    .toList());
+        }
+        return links;
+    }
+
+    /** Timers ignore a jump, so it matters only if a short trial finds a node that reads its wall clock. */
+    private boolean readsWallClocks(LongConsumer overseer) {
+        ClockFault jump = new ClockFault(
+                List.of("all"), new ClockFault.Jump(SimTime.SECOND), ClockFault.Back.STAY);
+        Setup trial = setup.with(List.of(new Setup.PlannedFault(0, SimTime.NEVER, jump)));
+        return ProbeClient.run(trial, scenario.seed(), 1, overseer)
+                .faults()
+                .get(0)
+                .hadEffect();
+    }
+
+    /** A fault ends by its own {@code for}, so that no line refers to another one. */
+    private void offerEnd(ActiveFault fault) {
+        Run.FaultReport report = fault.report();
+        String path = "faults." + (report.planned() + 1);
+        if ((isCrash(report) && !isOnlyCrash(report))
+                || !(scenario.at(path) instanceof Tree.Mapping written)) {
+            return;
+        }
+        Setup.PlannedFault planned = setup.faults().get(report.planned());
+        if (!planned.fault().lasts()
+                || Faults.ALL.stream()
+                        .noneMatch(kind -> kind.lasting() && written.find(kind.name()) != null)) {
+            return;
+        }
+        long forNanos = atNanos - (planned.isTriggered() ? report.atNanos() : planned.atNanos());
+        Tree.Mapping line = (planned.everyNanos() < forNanos ? written : written.without("every"))
+                .with(TREES.entry("for", Quantities.durationText(forNanos)));
+        if (isCrash(report)) {
+            NodeId node = report.parties().get(0);
+            all.add(new Offer(node.name(), 0, RESTART, "", node + ": " + RESTART, path, line));
+            return;
+        }
+        String verb = switch (report.type()) {
+            case PARTITION -> "Heal";
+            case HOLD, JAM -> "Release";
+            default -> "End";
+        };
+        Envelope held = fault.held();
+        String label = verb + ": " + report.label();
+        all.add(new Offer("", held == null ? 0 : held.id(), label, "", label, path, line));
+    }
+
+    /** Then a restart just ends it, and no story can take the restart for a cause. */
+    private boolean isOnlyCrash(Run.FaultReport crash) {
+        return crash.parties().size() == 1
+                && now.faults().stream()
+                                .filter(one -> isCrash(one.report())
+                                        && one.report().parties().containsAll(crash.parties()))
+                                .count()
+                        == 1;
+    }
+
+    private static boolean isCrash(Run.FaultReport report) {
+        return report.type() == FaultType.CRASH || report.type() == FaultType.POWER_CUT;
+    }
+
+    private void offerAtNode(Party node, boolean wallClocks) {
+        NodeId id = node.id();
+        boolean cached =
+                setup.cluster().work().flushEveryNanos() > 0 && !acts(FaultType.POWER_CUT, id);
+        if (node.up()) {
+            offerFault(id, "Crash", "crash", id);
+        }
+        if (all.stream().noneMatch(one -> one.endsFault() && one.party().equals(id.name()))) {
+            offerFault(id, RESTART, "restart", id);
+        }
+        if (node.up() || cached) {
+            offerFault(id, "Cut the power", "power-cut", id);
+        }
+        if (!node.up() || node.paused()) {
+            return;
+        }
+        offerFault(id, "Pause", "pause", id);
+        if (!node.timer().isEmpty()) {
+            offerFault(
+                    id,
+                    "Fire " + node.timer(),
+                    "timeout",
+                    TREES.map("on", id, "timer", node.timer()));
+        }
+        if (wallClocks) {
+            offerFault(id, "Clock 1 s ahead", "clock", TREES.map("on", id, "jump", "1s"));
+            offerFault(id, "Clock 1 s back", "clock", TREES.map("on", id, "jump", "-1s"));
+        }
+        if (!acts(FaultType.CLOCK, id)) {
+            offerFault(id, "Clock fast", "clock", TREES.map("on", id, "drift", "90%"));
+            offerFault(id, "Clock slow", "clock", TREES.map("on", id, "drift", "-90%"));
+        }
+    }
+
+    private boolean acts(FaultType type, NodeId node) {
+        return now.faults().stream()
+                .map(ActiveFault::report)
+                .anyMatch(one -> one.type() == type && one.parties().contains(node));
+    }
+
+    private void offerFault(NodeId party, String label, String kind, Object argument) {
+        all.add(new Offer(
+                party.name(),
+                0,
+                label,
+                "",
+                party + ": " + label,
+                "faults.+",
+                TREES.map("at", at(), kind, argument)));
+    }
+
+    private void offerAtClient(Party client, List<ClientCommand> commands) {
+        NodeId id = client.id();
+        if (client.paused()) {
+            return;
+        }
+        Setup.ClientPlan plan = setup.clients().stream()
+                .filter(one -> one.settings().id().equals(id))
+                .findFirst()
+                .orElseThrow();
+        for (ClientCommand one : commands) {
+            if (plan.hasSession() || !suitsLock(id, one.command())) {
+                continue;
+            }
+            for (NodeId node : servers(plan, one.command())) {
+                Tree line = TREES.map("at", at(), "client", id)
+                        .with(one.entry())
+                        .with(TREES.entry("asks", node));
+                all.add(new Offer(
+                        id.name(),
+                        0,
+                        one.label(),
+                        node.name(),
+                        id + ": " + one.label() + " at " + node,
+                        "script.+",
+                        line));
+            }
+        }
+        offerFault(id, "Pause", "pause", id);
+        if (hasLock(id) && !acts(FaultType.PAUSE, id)) {
+            offerFault(
+                    id,
+                    "Pause just before its next write leaves",
+                    "pause",
+                    TREES.map("on", id, "within", "handler"));
+        }
+    }
+
+    /** A client writes under a lock, or gives it back, only while it believes that it has it. */
+    private boolean suitsLock(NodeId client, Command command) {
+        boolean concerned =
+                command.locks() || (command instanceof Command.Write write && write.fenced());
+        return !concerned || hasLock(client) != command instanceof Command.Acquire;
+    }
+
+    private boolean hasLock(NodeId client) {
+        long endsNanos = 0;
+        for (Operation one : now.run().history().operations()) {
+            if (one.client().equals(client) && one.command().locks()) {
+                endsNanos = one.value() instanceof Value.Grant grant
+                        ? one.returnedNanos() + grant.leaseNanos()
+                        : 0;
+            }
+        }
+        return atNanos < endsNanos;
+    }
+
+    private List<NodeId> servers(Setup.ClientPlan client, Command command) {
+        Shards shards = setup.cluster().shards();
+        Shards.Shard shard = shards.of(command.key());
+        NodeId home = setup.cluster().service(shard).homes().of(command);
+        return client.settings().sees().stream()
+                .filter(node -> shards.routers().contains(node) || shard.nodes().contains(node))
+                .filter(node -> home == null
+                        || node.equals(home)
+                        || command instanceof Command.Transaction
+                        || !client.settings().sees().contains(home))
+                .toList();
+    }
+
+    /** A line names a message by its link and type, since its number would change with every setting. */
+    private void offerAtMessages() {
+        Map<String, Integer> alike = new HashMap<>();
+        for (Envelope one : now.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
+            String type = one.message().type();
+            String name = type + " from " + one.from() + " to " + one.to();
+            int nth = alike.merge(name, 1, Integer::sum);
+            for (String label : List.of("Lose", "Hold", "Duplicate")) {
+                Tree argument = TREES.map(
+                        "from",
+                        one.from(),
+                        "to",
+                        one.to(),
+                        "type",
+                        type,
+                        "nth",
+                        nth == 1 ? null : nth,
+                        "then",
+                        label.toLowerCase(Locale.ROOT));
+                all.add(new Offer(
+                        "",
+                        one.id(),
+                        label,
+                        "",
+                        label + " " + name,
+                        "faults.+",
+                        TREES.map("at", at(), "intercept", argument)));
+            }
+        }
+    }
+}

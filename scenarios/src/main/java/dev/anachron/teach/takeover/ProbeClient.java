@@ -1,0 +1,60 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.scenario.Setup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** One more client, which no fault names. It finds out whether a cluster serves. */
+final class ProbeClient {
+    /** No scenario can have this name. */
+    private static final NodeId NAME = new NodeId("the probe");
+
+    private static final long TIMEOUT_NANOS = SimTime.seconds(2);
+    private static final long RETRY_NANOS = SimTime.millis(100);
+
+    private ProbeClient() {}
+
+    /** Runs the set-up with a client that gives each command that readers have, once from this moment on. */
+    static Run run(Setup setup, long seed, long atNanos, LongConsumer overseer) {
+        List<Setup.ClientPlan> clients = new ArrayList<>(setup.clients());
+        List<Setup.ScriptStep> script = new ArrayList<>(setup.script());
+        setup.clients().stream().findFirst().ifPresent(first -> {
+            ClientSettings like = first.settings();
+            ClientSettings own = new ClientSettings(
+                    NAME,
+                    setup.cluster().nodes(),
+                    new ClientSettings.Pace.Scripted(),
+                    like.levels(),
+                    like.policy(),
+                    like.rules(),
+                    RETRY_NANOS,
+                    TIMEOUT_NANOS);
+            clients.add(new Setup.ClientPlan(own, null, first.workloadSettings()));
+            ClientCommand.all(setup)
+                    .forEach(one ->
+                            script.add(new Setup.ScriptStep(atNanos, NAME, one.command(), null)));
+        });
+        Setup probed = new Setup(
+                atNanos + TIMEOUT_NANOS,
+                setup.cluster(),
+                setup.network(),
+                clients,
+                script,
+                setup.faults());
+        return Simulation.of(probed, seed).withoutTrace().overseenBy(overseer).run();
+    }
+
+    /** The number of its commands that succeeded. */
+    static long served(Run run) {
+        return run.history().operations().stream()
+                .filter(one -> one.client().equals(NAME) && one.ok())
+                .count();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.blame.StoryCauses;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The verdicts on a run that may go on. */
+public final class PromisesSoFar {
+    /** These promise something in the end, so a part of a run can neither keep nor break them. */
+    private static final List<String> EVENTUAL =
+            List.of("convergence", "termination", "nothing-lost");
+
+    /** Readers know these best. */
+    private static final List<String> FIRST = List.of(
+            "durability",
+            "mutual-exclusion",
+            "linearizable",
+            "serializable",
+            "monotonic-reads",
+            "read-your-writes",
+            "election-safety");
+
+    private PromisesSoFar() {}
+
+    /** The promises that were put to the test, the best known first. An exercise's goal precedes them all. */
+    public static List<Finding> of(Judged judged, boolean ended) {
+        return Stream.concat(judged.limits().stream(), judged.findings().stream())
+                .filter(one ->
+                        one.verdict().tested() && (ended || !EVENTUAL.contains(one.checker())))
+                .filter(one -> one.status() != Status.UNKNOWN
+                        || !judged.run().history().operations().isEmpty())
+                .sorted(Comparator.comparing(
+                                (Finding one) -> !judged.variant().expects(one.checker()))
+                        .thenComparing(one -> FIRST.contains(one.checker())
+                                ? FIRST.indexOf(one.checker())
+                                : FIRST.size()))
+                .toList();
+    }
+
+    /** The story of a broken promise, or else its proof. */
+    public static List<Evidence> story(Judged judged, Finding broken) {
+        List<Evidence> story = StoryCauses.of(judged).story(broken);
+        return story.isEmpty() ? broken.verdict().evidence() : story;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.engine.Run;
+import dev.anachron.engine.RunSoFar;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.variant.ResolvedYaml;
+import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.scenario.Setup;
+import java.util.List;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scenario with a reader's settings and actions in it.
+ *
+ * @param yaml its text, from which the variant was read, so that a saved file gives the same run
+ */
+public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long seed) {
+    /**
+     * Applies changes.
+     *
+     * @param start as {@link dev.anachron.load.course.StartingPoint#forActions} writes it
+     * @param changes each as {@code path=value}, in order
+     */
+    public static TakenOver of(String start, List<String> changes) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        Tree.Mapping tree = TreeParser.parseFile(source(start), "a scenario", problems);
+        for (String change : changes) {
+            Tree.Entry entry = SetOption.parse(change, problems);
+            tree = entry == null ? tree : Changes.apply(tree, entry, problems);
+        }
+        ScenarioReader.top(tree, problems);
+        problems.throwIfAny();
+        String yaml = ResolvedYaml.write(tree);
+        Scenario scenario = ScenarioLoader.load(source(yaml), Overrides.NONE).scenario();
+        return new TakenOver(yaml, tree, scenario.variants().get(0), scenario.seed());
+    }
+
+    private static Source source(String yaml) {
+        return new Source("scenario.yaml", yaml);
+    }
+
+    public Setup setup() {
+        return variant.setup();
+    }
+
+    /** The run up to and including this instant. */
+    public RunSoFar until(long atNanos, LongConsumer overseer) {
+        return RunSoFar.of(setup(), seed, Math.min(atNanos, setup().durationNanos()), overseer);
+    }
+
+    /** Judges a run of it as if the scenario ended with that run. */
+    public Judged judge(Run run) {
+        Variant shorter = new Variant(
+                variant.name(),
+                "",
+                List.of(),
+                setup().lasting(run.simulatedNanos()),
+                variant.expectations());
+        return Judgement.inShort(new Simulated(shorter, run));
+    }
+
+    /** The value at a path such as {@code clients.c1.rate}; null if the scenario has none. */
+    public @Nullable Tree at(String path) {
+        Tree part = tree;
+        for (String key : Changes.split(path)) {
+            if (part instanceof Tree.Items list) {
+                int number = Changes.numberOf(list, key);
+                part = number == 0 ? null : list.items().get(number - 1);
+            } else {
+                part = part instanceof Tree.Mapping map ? map.value(key) : null;
+            }
+        }
+        return part;
+    }
+}

@@ -1,0 +1,221 @@
+package dev.anachron.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import dev.anachron.cli.Ran;
+import dev.anachron.engine.Simulation;
+import dev.anachron.library.Library;
+import dev.anachron.page.PageView;
+import dev.anachron.page.ReportPage;
+import dev.anachron.player.FilmText;
+import dev.anachron.report.Report;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.teach.course.ChallengePage;
+import dev.anachron.teach.course.Courses;
+import dev.anachron.teach.course.Site;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A reader takes over a run. */
+@ExtendWith(Screens.class)
+@Tag("long")
+class TakeOverTest {
+    private static final Library LIBRARY = new Library();
+    private static final String STALE_READ =
+            "n3; n3: Cut off from n1, n2; +1 s; c2; c2: Write x = 2 at n1; +1 s; c1; c1: Read x at n3; +0.1 s";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "dethroned-leader | " + STALE_READ
+                        + " | election-timeout=5s..6s | reads=read-index",
+                "monotonic-reads | n3; n3: Cut off from n1, n2; +1 s; c1; c1: Write x = 2 at n1; +1 s; c2; c2: Read x at n1; +0.1 s; c2: Read x at n3; +0.1 s"
+                        + " | c2.guarantee=read-your-writes | c2.guarantee=monotonic-reads",
+                "async-failover | +0.1 s; n1; n1: Cut off from n2, n3; c1; c1: Write x = 1 at n1; +0.1 s; n1; n1: Crash; +1 s | replication=sync | replication=semi-sync",
+                "gc-pause-lock | c1; c1: Take the lock at lock; +0.1 s; c1: Write x = 1 at storage; Next message; write x=1; Hold Request; "
+                        + " +1 s; c2; c2: Take the lock at lock; +0.1 s; c2: Write x = 2 at storage; +0.1 s; Release; +0.1 s | lease=1m | fencing=token",
+                "blocked-coordinator | until Prepared; bern; bern: Crash; +1 s; +1 s; +1 s; bern: Restart; +1 s | lock-timeout=100ms | decisions=replicated",
+            })
+    void anExerciseIsSolvedByClicks(
+            String scenario, String clicks, String wrong, String right, Screen screen)
+            throws Exception {
+        try (Opened opened = screen.running(exercise(scenario), "")) {
+            assertThat(progress(opened)).isEqualTo("not-reached");
+            click(opened, clicks);
+            assertThat(progress(opened)).isEqualTo("reached");
+
+            choose(opened, wrong);
+            assertThat(progress(opened)).isIn("still-broken", "not-serving");
+            click(opened, "Undo setting");
+            choose(opened, right);
+            assertThat(progress(opened)).isEqualTo("solved");
+        }
+    }
+
+    @Test
+    void anExerciseIsSolvedByKeyboardAlone(Screen screen) throws Exception {
+        try (Opened opened = screen.running(exercise("dethroned-leader"), "")) {
+            for (String step : STALE_READ.split("; ", -1)) {
+                current(opened);
+                if (step.startsWith("+")) {
+                    opened.press(step.equals("+1 s") ? "S" : "s");
+                } else {
+                    tabTo(opened, button(opened, step));
+                    opened.press("Enter");
+                }
+            }
+            assertThat(progress(opened)).isEqualTo("reached");
+            tabTo(opened, opened.page().locator("[data-path$=reads]"));
+            opened.press("ArrowDown");
+
+            assertThat(progress(opened)).isEqualTo("solved");
+        }
+    }
+
+    @Test
+    void theVerdictFollowsThePlayheadAndTheRunCanBeKept(Screen screen) throws Exception {
+        Path report = screen.pages()
+                .made("dethroned-leader", "--variant", "local", "--set", "duration=3s");
+        String link;
+        String hash;
+        try (Opened opened = screen.running(report, "#variant-1@2.2s").ready()) {
+            Page page = opened.page();
+            Locator verdict = page.locator(".so-far");
+            page.locator("html.runs main [data-party=n2]").click();
+            current(opened);
+            assertThat(verdict.textContent())
+                    .contains("up to 2.200 s", "Hold so far", "linearizable")
+                    .doesNotContain("Broken");
+
+            click(opened, "n2: Crash; +0.1 s");
+            assertThat(verdict.textContent()).doesNotContain("Broken");
+            assertThat(page.locator(".offers").textContent())
+                    .contains("Restart", "Heal")
+                    .doesNotContain("Crash", "Pause");
+
+            click(opened, "Undo; +0.1 s; Heal; Why?");
+            assertThat(verdict.textContent()).contains("Broken: linearizable");
+            page.locator(".explained .when").first().click();
+            current(opened);
+            assertThat(verdict.textContent()).doesNotContain("Broken");
+
+            hash = page.locator(".takeover .hash").textContent();
+            Path saved = folder.resolve("saved.yaml");
+            page.waitForDownload(() -> button(opened, "Save").click()).saveAs(saved);
+            assertThat(saved).content().contains("for: 300ms");
+            assertThat(Ran.of(
+                                    "run",
+                                    saved.toString(),
+                                    "--json",
+                                    "--no-report",
+                                    "--out",
+                                    folder.resolve("out").toString())
+                            .out())
+                    .contains(hash);
+            link = String.valueOf(
+                    page.evaluate("Anachron.takenOver.write().then(() => location.hash)"));
+        }
+        try (Opened opened = screen.running(report, link)) {
+            current(opened);
+            assertThat(opened.page().locator(".takeover .hash").textContent()).isEqualTo(hash);
+            button(opened, "Whole report").click();
+            opened.until("!Anachron.experiment.running && Anachron.experiment.isEdited()");
+            assertThat(opened.page().locator("body").textContent()).contains(hash);
+        }
+    }
+
+    @Test
+    void withoutAnEngineThePageSaysHowToGetIt(Screen screen) throws Exception {
+        Path report = screen.pages().made("small-election");
+        Path without = Files.writeString(
+                folder.resolve("without.html"),
+                Files.readString(report).replace(" data-engine=\"wasm\"", ""));
+        try (Opened opened = screen.open(without).ready()) {
+            assertThat(opened.page().locator(".no-engine:visible").textContent())
+                    .contains("ANACHRON_ENGINE=yes");
+        }
+    }
+
+    private static void tabTo(Opened opened, Locator wanted) {
+        for (int i = 0;
+                !wanted.evaluate("one => one === document.activeElement").equals(true);
+                i++) {
+            assertThat(i).as("presses of Tab to %s", wanted).isLessThan(60);
+            boolean later = wanted.evaluate(
+                            "one => (document.activeElement.compareDocumentPosition(one) & 4) > 0")
+                    .equals(true);
+            opened.page().keyboard().press(later ? "Tab" : "Shift+Tab");
+        }
+    }
+
+    private static void click(Opened opened, String steps) {
+        for (String step : steps.split("; ", -1)) {
+            if (step.startsWith("until ")) {
+                for (int i = 0;
+                        i < 20
+                                && button(opened, step.substring("until ".length()))
+                                                .count()
+                                        == 0;
+                        i++) {
+                    click(opened, "Next message");
+                }
+            } else {
+                button(opened, step).click();
+                current(opened);
+            }
+        }
+    }
+
+    private static Locator button(Opened opened, String name) {
+        return opened.page()
+                .locator(".takeover")
+                .locator("button[aria-label^='" + name + "'], button:text-is('" + name + "')")
+                .first();
+    }
+
+    private static void choose(Opened opened, String setting) {
+        String[] parts = setting.split("=", -1);
+        opened.page().locator("[data-path$='" + parts[0] + "']").selectOption(parts[1]);
+    }
+
+    private static void current(Opened opened) {
+        opened.until("Anachron.takenOver?.run?.isCurrent()");
+    }
+
+    private static String progress(Opened opened) {
+        current(opened);
+        opened.until("document.querySelector('.progress').dataset.state !== ''");
+        return opened.page().locator(".progress").getAttribute("data-state");
+    }
+
+    private Path exercise(String scenario) throws Exception {
+        ChallengePage page = ChallengePage.all(
+                        Courses.shipped(LIBRARY.names()), Map.of(scenario, LIBRARY.find(scenario)))
+                .get(0);
+        Site.Part part = page.part("test");
+        Report report = Runs.shown(Runs.report(
+                part.loaded().scenario(),
+                Simulation::run,
+                Progress.NONE,
+                UnaryOperator.identity(),
+                new Runs.Maker("test", part.command())));
+        return Files.writeString(
+                folder.resolve(page.file()),
+                ReportPage.html(PageView.of(report, FilmText::of), part.request(), "", false));
+    }
+}
