@@ -256,16 +256,6 @@
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
-        <artifactId>d3-time</artifactId>
-        <version>3.1.0</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>d3-time-format</artifactId>
-        <version>4.1.0</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
         <artifactId>d3-timer</artifactId>
         <version>3.0.1</version>
       </dependency>

@@ -27,7 +27,7 @@ public record Inlined(String style, String script, String engine, String policy)
     /** The additional permissions that the simulator needs. */
     private static final String RUNS = " 'wasm-unsafe-eval'; worker-src blob:";
 
-    /** The modules of D3, each after those that it needs. */
+    /** The modules of D3, each after those that it needs. Scales of dates would also need d3-time and d3-time-format. */
     private static final List<String> D3 = List.of(
             "internmap",
             "d3-array",
@@ -36,8 +36,6 @@ public record Inlined(String style, String script, String engine, String policy)
             "d3-ease",
             "d3-format",
             "d3-interpolate",
-            "d3-time",
-            "d3-time-format",
             "d3-timer",
             "d3-selection",
             "d3-drag",

@@ -4,6 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.explain.Claim;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
@@ -184,9 +185,13 @@ public record Lesson(List<Question> questions) {
                                 false)));
     }
 
-    /** Not before the last sentence that tells how the promise broke: a reader must see that, too. */
-    private static long violated(Judged judged, Finding finding, Why why, long atNanos) {
-        long told = why.steps().stream().mapToLong(Step::atNanos).max().orElse(0);
+    /** The end of the story of a broken promise, or this moment if it is later. */
+    private static long violated(Judged judged, Finding finding, long atNanos) {
+        long told = judged.claims(finding).stream()
+                .filter(claim -> !claim.isBesideStory())
+                .mapToLong(Claim::atNanos)
+                .max()
+                .orElse(0);
         long last = Math.max(atNanos, Math.max(told, judged.brokenNanos(finding)));
         return Math.min(last, Math.max(atNanos, judged.run().simulatedNanos()));
     }
@@ -199,7 +204,7 @@ public record Lesson(List<Question> questions) {
             long at = Math.max(focus.atNanos(), 1);
             return new Question(
                     Math.max(0, at - BEFORE_NANOS),
-                    violated(judged, finding, why, at),
+                    violated(judged, finding, at),
                     -1,
                     promise(finding),
                     CHOICES,
@@ -215,7 +220,7 @@ public record Lesson(List<Question> questions) {
             long stop = wrong.returnedNanos();
             return new Question(
                     stop,
-                    violated(judged, finding, why, end(judged, stop)),
+                    violated(judged, finding, end(judged, stop)),
                     wrong.id(),
                     wrong.client() + " is told that " + wrong.command().text()
                             + " has been done. Will it last?",
@@ -230,7 +235,7 @@ public record Lesson(List<Question> questions) {
                 Math.min(wrong.returnedNanos(), judged.run().simulatedNanos()));
         return new Question(
                 wrong.invokedNanos(),
-                wrong.isRead() ? at : violated(judged, finding, why, at),
+                violated(judged, finding, at),
                 wrong.id(),
                 asks(wrong)
                         + (late

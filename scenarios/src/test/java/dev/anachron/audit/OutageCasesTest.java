@@ -67,7 +67,7 @@ class OutageCasesTest {
             lost-timestamps      | GetTime messages from n2 to n1 were lost | next success came at 3.159 s | n3 waited
             late-wait            | n1, n2 and n4 were paused | n3 waited, from 0.983 s on, for the primary | first at
             paused-choice        | n1 was paused | repeatedly, from 0.278 s on | each waited for
-            long-lease           | whose lease had not run out | next success came at 2.654 s | and 2.400 s
+            long-lease           | whose lease had not run out | got no answer for 2.3 s | and 2.400 s
             long-commit-wait     | commit wait | came when the client had given up | No answer came later
             rotten-disks         | after the disk fault | 'crashed.\nn1 and n2 could not start' | first at
             """)

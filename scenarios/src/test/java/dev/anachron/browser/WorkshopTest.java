@@ -48,7 +48,7 @@ class WorkshopTest {
                         "--set",
                         "faults.1.for=2s");
         try (Opened opened = screen.running(page, "").ready();
-                Opened written = screen.open(changed).ready()) {
+                Opened written = screen.running(changed, "").ready()) {
             opened.until(SETTLED.formatted(0));
             turn(opened, "2s");
             opened.until(SETTLED.formatted(1));
@@ -123,7 +123,7 @@ class WorkshopTest {
             text.fill(yaml.replace("heartbeat: 50ms", "heartbaet: 50ms"));
             Locator problem = opened.page().locator(".problems li");
             problem.waitFor();
-            assertThat(problem.textContent()).startsWith("17:5unknown key 'heartbaet'");
+            assertThat(problem.textContent()).startsWith("18:5unknown key 'heartbaet'");
             problem.locator("button").click();
             assertThat(opened.page()
                             .evaluate("(() => { const area = document.activeElement; return"

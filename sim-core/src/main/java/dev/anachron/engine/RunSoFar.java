@@ -3,6 +3,7 @@ package dev.anachron.engine;
 import dev.anachron.base.NodeId;
 import dev.anachron.network.Envelope;
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Timer;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceStore;
 import java.util.List;
@@ -60,6 +61,6 @@ public record RunSoFar(
                 process.id,
                 process.isUp(),
                 process.isFrozen(),
-                longest == null || longest.waiting ? "" : longest.timer.text().split(" ", -1)[0]);
+                longest == null || longest.waiting ? "" : Timer.nameOf(longest.timer));
     }
 }

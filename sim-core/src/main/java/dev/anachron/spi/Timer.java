@@ -8,6 +8,12 @@ import dev.anachron.base.Described;
  * as its name and values: {@code Heartbeat term=3}.
  */
 public interface Timer extends Described {
+    /** The first word of a timer's description, by which scenarios and stories name it. */
+    static String nameOf(Timer timer) {
+        String text = timer.text() + " ";
+        return text.substring(0, text.indexOf(' '));
+    }
+
     /** Whether it fires even while the node waits for its disk; see {@link Message#isUrgent}. */
     default boolean isPunctual() {
         return false;

@@ -57,20 +57,22 @@ public record ChallengeJudge(
             return Result.NOT_ALLOWED;
         }
         TakenOver attacked = with(List.of());
-        if (!attacked.judge(attacked.until(atNanos, overseer).run()).met()) {
+        Run attack = attacked.until(atNanos, overseer).run();
+        if (!attacked.judge(attack).met()) {
             return Result.NOT_REACHED;
         }
         for (List<String> settings : combinations()) {
-            if (withstands(settings, atNanos)) {
+            if (withstands(settings, attacked, attack, atNanos)) {
                 return Result.REACHED;
             }
         }
         return Result.UNAVOIDABLE;
     }
 
-    private boolean withstands(List<String> settings, long atNanos) {
+    private boolean withstands(
+            List<String> settings, TakenOver attacked, Run attack, long atNanos) {
         try {
-            return defence(settings, atNanos) == Result.SOLVED;
+            return compare(with(settings), attacked, attack, atNanos) == Result.SOLVED;
         } catch (InvalidScenarioException e) {
             return false; // some values exclude each other
         }
@@ -89,7 +91,11 @@ public record ChallengeJudge(
         } else if (!attacked.judge(attack).met()) {
             return Result.NOT_REACHED;
         }
-        TakenOver defended = with(settings);
+        return compare(with(settings), attacked, attack, atNanos);
+    }
+
+    /** Compares a scenario with changed settings to the run in which the actions reached the goal. */
+    private Result compare(TakenOver defended, TakenOver attacked, Run attack, long atNanos) {
         if (!avoidsGoal(defended, defended.until(atNanos, overseer).run())) {
             return Result.STILL_BROKEN;
         }

@@ -161,7 +161,7 @@ public final class Offers {
         all.add(new Offer("", held == null ? 0 : held.id(), label, "", label, path, line));
     }
 
-    /** Then a restart just ends it, and no story can take the restart for a cause. */
+    /** Whether this fault alone keeps one node down, so that a restart can be written as the end of the fault. */
     private boolean isOnlyCrash(Run.FaultReport crash) {
         return crash.parties().size() == 1
                 && now.faults().stream()

@@ -8,6 +8,7 @@ import dev.anachron.explain.OutageClaim;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
+import dev.anachron.spi.Timer;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.TraceEvent;
@@ -81,8 +82,7 @@ final class Timeouts {
 
     /** Timers with the same name have the same purpose. */
     private static String name(TimerFired fired) {
-        String text = fired.timer().text() + " ";
-        return text.substring(0, text.indexOf(' '));
+        return Timer.nameOf(fired.timer());
     }
 
     /** Takes the next event of the trace. */

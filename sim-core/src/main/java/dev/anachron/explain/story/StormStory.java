@@ -4,6 +4,7 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.spi.Timer;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.Storm;
@@ -71,7 +72,6 @@ public final class StormStory {
         if (input instanceof Delivered delivered) {
             return delivered.message().type();
         }
-        String text = ((TimerFired) input).timer().text() + " ";
-        return text.substring(0, text.indexOf(' '));
+        return Timer.nameOf(((TimerFired) input).timer());
     }
 }

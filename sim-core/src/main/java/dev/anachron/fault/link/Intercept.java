@@ -41,9 +41,7 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
             arguments -> new Intercept(
                     arguments.filter(),
                     arguments.settings().number("nth"),
-                    Then.values()[
-                            Spelling.all(Then.values())
-                                    .indexOf(arguments.settings().choice("then"))]));
+                    Spelling.constant(Then.class, arguments.settings().choice("then"))));
 
     /** What happens to the message. */
     public enum Then {

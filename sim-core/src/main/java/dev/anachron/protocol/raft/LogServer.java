@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A Raft server whose log belongs to another protocol. That one executes the entries. */
 public final class LogServer implements ReplicatedLog {
-
     private final RaftNode raft;
     private final Server server;
     private final Reader reader;

@@ -38,7 +38,7 @@ record KeyEvents(
     static KeyEvents of(
             FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
         List<Claim> claims = story.stream()
-                .filter(claim -> !subject.isTypical() && !isRemark(claim))
+                .filter(claim -> !subject.isTypical() && !claim.isBesideStory())
                 .toList();
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
         claims.stream()
@@ -67,12 +67,6 @@ record KeyEvents(
                         .sorted(Comparator.comparing(DrawnOperation::invokedNanos))
                         .toList(),
                 messages);
-    }
-
-    private static boolean isRemark(Claim claim) {
-        return claim instanceof Conclusion.Furthest
-                || claim instanceof Conclusion.Stalest
-                || claim instanceof Conclusion.LostDuring;
     }
 
     private static Stream<Operation> operations(FilmRecords records, Claim claim) {
