@@ -6,6 +6,8 @@
   var GRACE_MILLIS = 1000;
   /** A call that takes longer is stopped. */
   var LONGEST_MILLIS = 120000;
+  var CANNOT_START = 'The simulator could not start in this browser. Reload the page, or open it in a current Chrome,'
+    + ' Firefox or Safari. You can also run the scenario with the command "anachron run".';
 
   /** This runs in the worker. An engine in JavaScript follows it there, and sets `self.answer`. */
   function work() {
@@ -262,13 +264,21 @@
         : WebAssembly.compile(bytes, { builtins: ['js-string'] });
     }
 
+    /**
+     * A browser with these functions rejects a module that imports one with a wrong type (MDN, "WebAssembly JavaScript
+     * builtins"). Listing the engine's imports would be simpler, but throws in WebKit.
+     *
+     * @suppress {checkTypes} the type checker does not know the option for built-in functions
+     */
+    function hasStringBuiltins() {
+      // (module (import "wasm:js-string" "cast" (func)))
+      var module = '\x00asm\x01\x00\x00\x00\x01\x04\x01\x60\x00\x00\x02\x17\x01\x0ewasm:js-string\x04cast\x00\x00';
+      return !WebAssembly.validate(new TextEncoder().encode(module), { builtins: ['js-string'] });
+    }
+
     /** @suppress {checkTypes} the type checker does not know globals of WebAssembly */
     function started(module) {
-      // A browser that has these functions itself does not list them as imports.
-      var builtins = !WebAssembly.Module.imports(module).some(function (one) {
-        return one.module === 'wasm:js-string';
-      });
-      var context = { exports: null, builtins: builtins };
+      var context = { exports: null, builtins: hasStringBuiltins() };
       var imports = bridge(context);
       var memory = new WebAssembly.Memory({ initial: 64, maximum: 32768 });
       var needs = JSON.parse(new TextDecoder().decode(
@@ -292,14 +302,14 @@
         Promise.resolve().then(function () {
           return prepared(event.data.packed, event.data.javascript);
         }).then(function (engine) {
-          self.postMessage(engine);
-        }, function (failure) {
-          self.postMessage(String(failure));
+          self.postMessage(['ok', engine]);
+        }).catch(function (failure) {
+          self.postMessage(['wrong', String(failure)]);
         });
         return;
       }
       if (event.data.module) {
-        ready = started(event.data.module);
+        ready = Promise.resolve(event.data.module).then(started);
         return;
       }
       ready.then(function () {
@@ -325,34 +335,70 @@
     return worker;
   }
 
-  /** The engine is unpacked and compiled once, when it is first needed. */
-  function prepared(holder) {
+  /**
+   * Sends a worker one message and gives its answer. A worker that fails is ended.
+   *
+   * @param {!Worker} worker
+   * @param {!Object} message
+   * @return {!Promise<?>}
+   */
+  function exchange(worker, message) {
     return new Promise(function (resolve, reject) {
-      var worker = hired();
-      worker.onmessage = function (event) {
+      var fail = function (why) {
         worker.terminate();
-        if (typeof event.data === 'object') {
-          resolve(event.data);
-        } else {
-          reject(new Error('the engine does not work in this browser: ' + event.data));
-        }
+        reject(new Error(why));
+      };
+      worker.onmessage = function (event) {
+        (event.data[0] === 'ok' ? resolve : fail)(event.data[1]);
       };
       worker.onerror = function (event) {
-        reject(new Error('the engine could not start: ' + event.message));
+        event.preventDefault();
+        fail(event.message || 'a worker was refused');
       };
-      worker.postMessage({
-        packed: holder.textContent.trim(),
-        javascript: holder.dataset.engine === 'javascript',
-      });
-    }).catch(function (failure) {
-      if (!holder.dataset.instead) {
-        throw failure;
-      }
-      return loaded(holder.dataset.instead).then(prepared);
+      worker.addEventListener('messageerror', function () { fail('a worker could not pass the engine on'); });
+      worker.postMessage(message);
     });
   }
 
-  /** Loads the engine in JavaScript, which a site has for browsers without WebAssembly GC. */
+  /** A new worker with the engine in it. */
+  function workerWith(module) {
+    var worker = hired(module.script);
+    if (!module.script) {
+      worker.postMessage({ module: module });
+    }
+    return worker;
+  }
+
+  /** Workers that have the engine and no calls yet. */
+  var spare = [];
+
+  /** Unpacks and compiles an engine. It counts as started only when it has answered a question. */
+  async function tested(holder) {
+    var compiler = hired();
+    var module = await exchange(compiler, {
+      packed: holder.textContent.trim(),
+      javascript: holder.dataset.engine === 'javascript',
+    });
+    compiler.terminate();
+    var worker = workerWith(module);
+    await exchange(worker, { question: question('validate', 'name: start', {}) });
+    spare.push(worker);
+    return module;
+  }
+
+  /** The first engine that starts. */
+  function prepared(holder) {
+    return tested(holder).catch(function (failure) {
+      if (!holder.dataset.instead) {
+        throw failure;
+      }
+      return loaded(holder.dataset.instead).then(tested);
+    }).catch(function (/** ? */ failure) {
+      throw new Error(CANNOT_START + ' (The cause: ' + failure.message + ')');
+    });
+  }
+
+  /** Loads the engine in JavaScript, which a site has for browsers in which the other one does not start. */
   function loaded(file) {
     return new Promise(function (resolve, reject) {
       var script = document.createElement('script');
@@ -418,7 +464,7 @@
 
     started: function (module) {
       var line = this;
-      var worker = hired(module.script);
+      var worker = spare.pop() || workerWith(module);
       worker.onmessage = function (event) {
         var parts = event.data;
         var call = line.current;
@@ -432,11 +478,8 @@
         line.next();
       };
       worker.onerror = function (event) {
-        line.dismiss(new Error(event.message || 'the engine could not start'));
+        line.dismiss(new Error(event.message || CANNOT_START));
       };
-      if (!module.script) {
-        worker.postMessage({ module: module });
-      }
       return worker;
     },
 
@@ -483,8 +526,6 @@
   }
 
   var holder = document.querySelector('script[data-engine]');
-  var able = holder !== null && typeof Worker === 'function'
-    && (typeof WebAssembly === 'object' || Boolean(holder.dataset.instead));
   var preparation = null;
   var engine = function () {
     preparation = preparation || prepared(holder);
@@ -519,8 +560,8 @@
   }
 
   window.anachron = {
-    /** Whether this page can run scenarios. */
-    ready: able,
+    /** Whether this page has an engine. */
+    ready: holder !== null,
 
     /**
      * Runs a scenario. Several calls wait for each other; `signal` gives one up.

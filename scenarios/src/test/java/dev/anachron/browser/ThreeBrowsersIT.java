@@ -1,0 +1,131 @@
+package dev.anachron.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The pages of the built jar run its engines in Chromium, Firefox and WebKit. Screenshots go to {@code target}. */
+@Tag("package")
+class ThreeBrowsersIT {
+    private static final String SETTLED =
+            "Anachron.experiment?.wanted === %d && !Anachron.experiment.running";
+    private static final String TAKEN_OVER = "Anachron.takenOver?.run?.isCurrent()";
+    private static final String TAKE_OVER = "//button[@class = 'take']";
+
+    /** An empty module, packed. It compiles, and fails only when it starts. */
+    private static final String NO_ENGINE = "XQAAgAAIAAAAAAAAAAAAGU/r+CfFtIsZ///+nGAA";
+
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void writePages() throws Exception {
+        jar("run", "dethroned-leader", "--variant", "local", "--charts", "none", "--out", "run");
+        jar("site", "small-election", "--out", "site");
+        replace("site/simulator.js", "site/simulator.js", "(textContent = ')[^']+");
+        replace("run/report.html", "broken.html", "(data-engine=\"wasm\">)[^<]+");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void thePageComputesWhatTheCommandDoes(WebDriver.Browser kind) throws Exception {
+        try (WebDriver browser = WebDriver.start(kind, folder)) {
+            browser.open(folder.resolve("run/report.html"));
+            turnsAKnob(browser);
+            takesOver(browser);
+            browser.saveScreenshot(Path.of("target", "take-over-" + kind + ".png"));
+
+            // After a failed start, a site falls back to the engine in JavaScript.
+            browser.open(folder.resolve("site/small-election.html"));
+            takesOver(browser);
+            assertThat(browser.value(
+                            "document.querySelectorAll('[data-engine=javascript]').length"))
+                    .isEqualTo("1");
+
+            // A single page has no other engine, and says what to do.
+            browser.open(folder.resolve("broken.html"));
+            browser.until("Anachron.experiment");
+            browser.click(TAKE_OVER);
+            browser.until(
+                    "document.body.innerText.includes('could not start in this browser. Reload the page')");
+            browser.saveScreenshot(Path.of("target", "no-engine-" + kind + ".png"));
+        }
+    }
+
+    private static void turnsAKnob(WebDriver browser) throws Exception {
+        browser.until(SETTLED.formatted(0));
+        browser.value("document.getElementById('knob-faults-1-for').focus()");
+        browser.press(WebDriver.ARROW_LEFT);
+        browser.until(SETTLED.formatted(1));
+        assertThat(browser.value("Anachron.experiment.problem")).isEmpty();
+        String hash =
+                hash("dethroned-leader", "--variant", "local", "--set", "faults.1.for=3750ms");
+        assertThat(browser.value("document.body.textContent.includes('" + hash + "')"))
+                .isEqualTo("true");
+    }
+
+    private static void takesOver(WebDriver browser) throws Exception {
+        browser.until("Anachron.experiment");
+        browser.click(TAKE_OVER);
+        browser.until(TAKEN_OVER);
+        for (String name : List.of("n2", "n2: Crash", "+1 s")) {
+            browser.click(
+                    "//*[contains(@class, 'takeover')]//button[starts-with(@aria-label, '%s') or . = '%s']"
+                            .formatted(name, name));
+            browser.until(TAKEN_OVER);
+        }
+        Path saved = Files.writeString(
+                folder.resolve("saved.yaml"),
+                browser.value("document.querySelector('.takeover .scenario pre').textContent"));
+        assertThat(saved).content().contains("crash: n2");
+        assertThat(browser.value("document.querySelector('.takeover .hash').textContent"))
+                .isEqualTo(hash(saved.toString()));
+    }
+
+    private static String hash(String... arguments) throws IOException {
+        Ran ran = Ran.of(Stream.concat(
+                        Stream.of(
+                                "run",
+                                "--json",
+                                "--no-report",
+                                "--out",
+                                Files.createTempDirectory(folder, "again").toString()),
+                        Stream.of(arguments))
+                .toArray(String[]::new));
+        return new JsonMapper().readTree(ran.out()).at("/variants/0/traceHash").stringValue();
+    }
+
+    private static void replace(String from, String to, String engine) throws IOException {
+        Files.writeString(
+                folder.resolve(to),
+                Files.readString(folder.resolve(from)).replaceFirst(engine, "$1" + NO_ENGINE));
+    }
+
+    private static void jar(String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-jar",
+                Path.of("target/anachron.jar").toAbsolutePath().toString()));
+        command.addAll(List.of(arguments));
+        Path log = folder.resolve("jar.log");
+        int code = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start()
+                .waitFor();
+        assertThat(code).as(Files.readString(log)).isZero();
+    }
+}

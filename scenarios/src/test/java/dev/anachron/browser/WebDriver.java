@@ -1,0 +1,196 @@
+package dev.anachron.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An installed browser, driven by W3C WebDriver. Playwright drives only its own builds of Firefox and WebKit. */
+final class WebDriver implements AutoCloseable {
+    enum Browser {
+        CHROMIUM,
+        FIREFOX,
+        WEBKIT
+    }
+
+    static final String ARROW_LEFT = "\ue012";
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int POLL_MILLIS = 200;
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Process driver;
+    private String address;
+
+    private WebDriver(Process driver, int port) {
+        this.driver = driver;
+        this.address = "http://127.0.0.1:" + port;
+    }
+
+    static WebDriver start(Browser browser, Path folder) throws Exception {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        List<String> command = switch (browser) {
+            case CHROMIUM -> List.of("chromedriver", "--port=" + port);
+            case FIREFOX -> List.of("geckodriver", "--port=" + port, "--profile-root=" + folder);
+            case WEBKIT -> List.of("xvfb-run", "-a", "WebKitWebDriver", "--port=" + port);
+        };
+        WebDriver started = new WebDriver(
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve(browser + ".log").toFile())
+                        .start(),
+                port);
+        try {
+            started.beginSession(browser);
+        } catch (Exception | AssertionError e) {
+            started.close();
+            throw e;
+        }
+        return started;
+    }
+
+    private void beginSession(Browser browser) throws Exception {
+        Map<String, Object> options = switch (browser) {
+            case CHROMIUM ->
+                Map.of(
+                        "goog:chromeOptions",
+                        Map.of(
+                                "args",
+                                Stream.concat(Chromium.FLAGS.stream(), Stream.of("--headless"))
+                                        .toList()));
+            case FIREFOX -> Map.of("moz:firefoxOptions", Map.of("args", List.of("-headless")));
+            case WEBKIT -> Map.of();
+        };
+        for (long waited = 0; ; waited += POLL_MILLIS) {
+            try {
+                address += "/session/"
+                        + post("/session", Map.of("capabilities", Map.of("alwaysMatch", options)))
+                                .path("sessionId")
+                                .asString();
+                return;
+            } catch (ConnectException notListening) {
+                if (!driver.isAlive() || waited > PATIENCE.toMillis()) {
+                    throw notListening;
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+        }
+    }
+
+    void open(Path page) throws Exception {
+        post("/url", Map.of("url", page.toUri().toString()));
+    }
+
+    /** The value of an expression, as text. */
+    String value(String expression) throws Exception {
+        return post(
+                        "/execute/sync",
+                        Map.of("script", "return String(" + expression + ")", "args", List.of()))
+                .asString();
+    }
+
+    /** Waits for a condition, and fails at once if the page says that its engine did not start. */
+    void until(String condition) throws Exception {
+        for (long waited = 0;
+                !value("!!(" + condition + ")").equals("true");
+                waited += POLL_MILLIS) {
+            assertThat(
+                            value(
+                                    "(" + condition
+                                            + ") ? '' : document.body.innerText.match(/.*could not start.*/) ?? ''"))
+                    .isEmpty();
+            assertThat(waited)
+                    .as("milliseconds until %s", condition)
+                    .isLessThan(PATIENCE.toMillis());
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    void click(String xpath) throws Exception {
+        post(element(xpath) + "/click", Map.of());
+    }
+
+    /** Presses a key in the element that has the focus. */
+    void press(String key) throws Exception {
+        post(
+                "/actions",
+                Map.of(
+                        "actions",
+                        List.of(Map.of(
+                                "type",
+                                "key",
+                                "id",
+                                "keyboard",
+                                "actions",
+                                List.of(
+                                        Map.of("type", "keyDown", "value", key),
+                                        Map.of("type", "keyUp", "value", key))))));
+    }
+
+    void saveScreenshot(Path file) throws Exception {
+        Files.write(
+                file,
+                Base64.getMimeDecoder()
+                        .decode(send(request("/screenshot").GET()).asString()));
+    }
+
+    /** Scrolls to the middle, since the page's bars cover its edges. */
+    private String element(String xpath) throws Exception {
+        JsonNode found = post("/element", Map.of("using", "xpath", "value", xpath));
+        post(
+                "/execute/sync",
+                Map.of(
+                        "script",
+                        "arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' })",
+                        "args",
+                        List.of(found)));
+        return "/element/" + found.path(ELEMENT).asString();
+    }
+
+    private JsonNode post(String path, Map<String, ?> body) throws Exception {
+        return send(request(path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(address + path)).timeout(PATIENCE);
+    }
+
+    private JsonNode send(HttpRequest.Builder request) throws Exception {
+        HttpResponse<String> response =
+                http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JSON.readTree(response.body()).path("value");
+    }
+
+    @Override
+    public void close() {
+        List<ProcessHandle> children = driver.descendants().toList();
+        http.sendAsync(request("").DELETE().build(), HttpResponse.BodyHandlers.discarding())
+                .handle((response, failure) -> true)
+                .join();
+        children.forEach(ProcessHandle::destroy);
+        driver.destroy();
+    }
+}
