@@ -14,8 +14,9 @@ set "ANACHRON_BUILT=%JAR%"
 call "%HOME_DIR%scenarios\src\launcher\lib\find-java.cmd"
 if errorlevel 1 exit /b 70
 
+rem This also removes an engine of older code, since a page must compute what the command line does.
 set "STALE="
-for /f "delims=" %%S in ('powershell -NoProfile -Command "$j = Get-Item -ErrorAction Ignore -LiteralPath $env:JAR; if (-not $j) { 'first use, about a minute' } else { $h = $env:HOME_DIR; if (Get-ChildItem -Recurse -ErrorAction Ignore ($h + 'pom.xml'), ($h + 'sim-core\src\main'), ($h + 'reports\src\main'), ($h + 'scenarios\src\main'), ($h + 'scenarios\catalogue'), ($h + '*\pom.xml') | Where-Object LastWriteTimeUtc -gt $j.LastWriteTimeUtc | Select-Object -First 1) { 'sources changed' } }"') do set "STALE=%%S"
+for /f "delims=" %%S in ('powershell -NoProfile -Command "Set-Location -LiteralPath $env:HOME_DIR; function Newest($list) { $paths = Get-Item -ErrorAction Ignore -LiteralPath (Get-Content -LiteralPath ('scenarios\src\build\' + $list + '-paths.txt')); @($paths) + @($paths | Where-Object PSIsContainer | Get-ChildItem -Recurse) | Where-Object { $_.FullName.Substring($env:HOME_DIR.Length) -notmatch '\Adocs.*\W(out|target|__pycache__)([\\/]|\z)' } | ForEach-Object LastWriteTimeUtc | Sort-Object | Select-Object -Last 1 }; $code = Newest code; Get-ChildItem -ErrorAction Ignore -LiteralPath scenarios\target -Filter engine.*.lzma | Where-Object LastWriteTimeUtc -lt $code | Remove-Item; $j = Get-Item -ErrorAction Ignore -LiteralPath $env:JAR; if (-not $j) { 'first use, about a minute' } elseif ($code -gt $j.LastWriteTimeUtc -or (Newest manual) -gt $j.LastWriteTimeUtc) { 'sources changed' }"') do set "STALE=%%S"
 if not defined STALE goto start
 
 where mvn >nul 2>nul
@@ -26,6 +27,8 @@ if errorlevel 1 (
 )
 echo anachron: building (%STALE%)... 1>&2
 if not exist "%HOME_DIR%target" mkdir "%HOME_DIR%target"
+rem Maven keeps copies of deleted files.
+rmdir /s /q "%WORK%\classes\catalogue" "%WORK%\classes\dev\anachron\manual" 2>nul
 pushd "%HOME_DIR%"
 set "CALLER_JAVA_HOME=%JAVA_HOME%"
 set "JAVA_HOME=%JAVA_DIR%"
@@ -38,8 +41,6 @@ if not "%BUILT%"=="0" (
     echo anachron: the build failed; its output is also in "%LOG%" 1>&2
     exit /b 70
 )
-rem An engine of the old sources would make a page compute something else than the command line.
-del /q "%HOME_DIR%scenarios\target\engine.*.lzma" 2>nul
 move /y "%WORK%\anachron.jar" "%JAR%" >nul
 if errorlevel 1 exit /b 70
 

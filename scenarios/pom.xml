@@ -133,6 +133,10 @@
           <exclude>docs/labs/*/step-2/**</exclude>
           <exclude>docs/labs/*/step-3/**</exclude>
           <exclude>docs/labs/*/step-4/**</exclude>
+          <!-- Left behind by running the examples. -->
+          <exclude>docs/*/**/out/**</exclude>
+          <exclude>docs/*/**/target/**</exclude>
+          <exclude>**/__pycache__/**</exclude>
         </excludes>
       </resource>
     </resources>

@@ -3,8 +3,8 @@ package dev.anachron.page;
 import dev.anachron.base.Counts;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
-
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -247,6 +247,7 @@ public record SiteView(
             return page.shownPictures().stream()
                     .findFirst()
                     .or(() -> TELLING.stream().flatMap(name -> named(all, name)).findFirst())
+                    .filter(picture -> Pictures.canPaint())
                     .map(picture -> of(picture.figure()))
                     .orElse(new Thumbnail("", "", ""));
         }

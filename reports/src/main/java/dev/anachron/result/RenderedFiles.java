@@ -9,8 +9,8 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.Timeline;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.ContactSheet;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Svg;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,8 +112,11 @@ public final class RenderedFiles {
 
     private void add(
             String folder, String name, Supplier<Drawing> drawing, ContactSheet.Slide slide) {
-        files.put(path(folder, name, "png"), Content.later(() -> Content.of(slide.png())));
-        if (rendering.svg()) {
+        boolean png = Pictures.canPaint();
+        if (png) {
+            files.put(path(folder, name, "png"), Content.later(() -> Content.of(slide.png())));
+        }
+        if (rendering.svg() || !png) {
             files.put(
                     path(folder, name, "svg"),
                     Content.later(() -> Content.of(Svg.file(drawing.get(), name))));
@@ -136,7 +139,7 @@ public final class RenderedFiles {
 
     /** Adds a sheet with all pictures. */
     private void addSheet() {
-        if (sheet.size() > 1) {
+        if (sheet.size() > 1 && Pictures.canPaint()) {
             files.put(path("", SHEET, "png"), Content.later(() -> Content.of(sheet.png())));
         }
     }

@@ -7,8 +7,8 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
-
 import java.util.List;
 
 /** Loads what a report will need, for a processor that has nothing to do during a simulation. */
@@ -18,7 +18,7 @@ public final class WarmUp {
     /** Paints a chart and discards it, which loads the fonts and the code of graphics. */
     public static void of(Rendering rendering) {
         ReportPage.prepare();
-        if (rendering.charts().isEmpty()) {
+        if (rendering.charts().isEmpty() || !Pictures.canPaint()) {
             return;
         }
         Axis axis = new Axis.Numbers("time", "s", Scale.LINEAR, 0, 3);

@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.text.Lookalikes;
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
@@ -56,6 +57,7 @@ public final class Main {
             return failures.ownFault(e, err);
         } finally {
             out.flush();
+            Pictures.notice().ifPresent(err::println);
             err.flush();
         }
     }

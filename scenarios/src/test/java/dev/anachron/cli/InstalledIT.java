@@ -87,16 +87,26 @@ class InstalledIT {
             assertThat(ran.code()).as(command + "\n" + ran.err()).isZero();
         }
 
-        if (System.getProperty("anachron.without-javascript") == null) {
-            assertThat(folder.resolve("site/simulator-javascript.js")).isNotEmptyFile();
-        }
-        assertThat(List.of("simulator.js", "manual/index.html"))
+        assertThat(List.of("simulator-javascript.js", "simulator.js", "manual/index.html"))
                 .allSatisfy(
                         file -> assertThat(folder.resolve("site").resolve(file)).isNotEmptyFile());
         assertThat(root.resolve("manual/index.html")).content().contains("dethroned-leader");
         assertThat(root.resolve("docs/labs/backup-store/answers.yaml")).isNotEmptyFile();
         assertThat(folder.resolve("site/manual/labs/backup-store/step-4")).doesNotExist();
         assertThat(root.resolve("lib/real/anachron-real.jar")).isNotEmptyFile();
+        writesResultsWithoutFontLibraries(java);
+    }
+
+    private void writesResultsWithoutFontLibraries(String java) throws Exception {
+        Files.delete(folder.resolve("jre/lib").resolve(System.mapLibraryName("fontmanager")));
+        for (String command :
+                List.of("run small-election --out slim", "site small-election --out slim-site")) {
+            Ran ran = start(List.of("sh", "-c", java + command));
+            assertThat(ran.code()).as(ran.err()).isZero();
+            assertThat(ran.err()).contains("no PNG files", "fontmanager").doesNotContain("\tat ");
+        }
+        assertThat(folder.resolve("slim/report.html")).isNotEmptyFile();
+        assertThat(folder.resolve("slim")).isDirectoryRecursivelyContaining("glob:**.svg");
     }
 
     /** The archives of classes, as soon as Java has written so many, but after a minute in any case. */

@@ -58,7 +58,7 @@ class WindowsLauncherTest {
     @Test
     void bothLaunchersBuildTheSame() throws IOException {
         String other = Files.readString(Path.of("../anachron"))
-                .replace("$real", "")
+                .replace("$module", "")
                 .replaceAll("\\\\\n\\s*", "");
         assertThat(builds(Files.readString(LAUNCHER)))
                 .hasSize(2)

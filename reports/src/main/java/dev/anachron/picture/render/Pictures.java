@@ -1,9 +1,14 @@
 package dev.anachron.picture.render;
 
 import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether this machine can draw pictures. */
 public final class Pictures {
+    private static boolean tested;
+    private static @Nullable String missing;
+
     private Pictures() {}
 
     /** Called before long work, since drawing needs some space for temporary files. */
@@ -16,5 +21,33 @@ public final class Pictures {
             }
             throw e;
         }
+    }
+
+    /** Whether this Java can paint PNG files. Slim installations lack the native libraries for text. */
+    public static synchronized boolean canPaint() {
+        if (!tested) {
+            prepare();
+            tested = true;
+            try {
+                Png.paintLetter();
+            } catch (LinkageError | InternalError e) {
+                missing = firstCause(e).toString();
+            }
+        }
+        return missing == null;
+    }
+
+    /** The notice for the user, if {@link #canPaint} was called and failed. */
+    public static synchronized Optional<String> notice() {
+        return Optional.ofNullable(missing)
+                .map(cause ->
+                        "Note: no PNG files were written, since this Java cannot load its font libraries."
+                                + " Install HarfBuzz and FreeType (Debian, Ubuntu: libharfbuzz0b and libfreetype6), or a complete Java."
+                                + "\nJava reported: " + cause);
+    }
+
+    private static Throwable firstCause(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure : firstCause(cause);
     }
 }

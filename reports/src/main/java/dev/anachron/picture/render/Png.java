@@ -4,7 +4,6 @@ import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Text;
-
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.Graphics2D;
@@ -52,6 +51,18 @@ public final class Png {
             graphics.dispose();
         }
         return image;
+    }
+
+    /** Loads all native libraries that painting needs. */
+    static void paintLetter() {
+        Graphics2D graphics = new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB).createGraphics();
+        try {
+            // This names a missing library, which Font.createFont would report as a damaged font.
+            graphics.setFont(new Font(Font.DIALOG, Font.PLAIN, 1));
+            graphics.drawString("a", 0, 0);
+        } finally {
+            graphics.dispose();
+        }
     }
 
     /** The pixels of an image, line after line. */

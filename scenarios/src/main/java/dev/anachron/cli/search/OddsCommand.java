@@ -9,6 +9,7 @@ import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.Loaded;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.odds.OddsChart;
@@ -69,6 +70,9 @@ public final class OddsCommand extends Subcommand {
                         loaded.scenario().name(),
                         "odds-" + loaded.scenario().seed() + ".png")
                 : out;
+        if (!picture.toString().endsWith(".svg") && !Pictures.canPaint()) {
+            picture = Path.of(picture.toString().replaceFirst("(\\.png)?$", ".svg"));
+        }
         WholeFile file = WholeFile.at(picture);
         try (TraceStores stores = TraceStores.temporary()) {
             Broken broken = promise.run(arguments, loaded, stores, terminal()).get(0);

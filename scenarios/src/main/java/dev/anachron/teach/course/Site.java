@@ -14,6 +14,7 @@ import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.player.FilmText;
@@ -107,7 +108,8 @@ public final class Site {
                 ReportPage.Place place =
                         new ReportPage.Place(map.catalogue(), address, file, map.links(file));
                 folder.add(file, Content.of(ReportPage.html(page, part.request(), place, false)));
-                if (file.equals(entry.file())) { // exercises share the picture of their scenario
+                // Exercises share the picture of their scenario.
+                if (file.equals(entry.file()) && Pictures.canPaint()) {
                     folder.add(
                             page.imprint().scenario() + ".png",
                             Content.of(Png.render(
