@@ -45,7 +45,7 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.compiler>
     <!-- `mvn test` runs the tests without a tag, and `verify` then all that are not omitted. CONTRIBUTING.md has the tags. -->
     <tags.quick>none()</tags.quick>
-    <tags.omitted>package,long,long-1,long-2,long-3,long-4,long-5,long-6,long-7,long-8,long-9,long-10,long-11,long-12,long-13,long-14,long-15,long-16</tags.omitted>
+    <tags.omitted>package,long</tags.omitted>
 
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long-10")
-@net.jqwik.api.Tag("long-10")
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class TraceStoresTest {
     @TempDir
     private Path folder;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs whose numbers looked better than what their clients saw. */
-@Tag("long-15")
+@Tag("long")
 class EarnedNumbersTest {
     private static final String OWN = "src/test/resources/dev/anachron/audit/";
 

@@ -73,7 +73,7 @@ class StoriesAreTrueTest {
     private int runs;
     private int compared;
 
-    @Tag("long-1")
+    @Tag("long")
     @Test
     void ofGeneratedRuns() {
         int refused = 0;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ReducedMotion;
-import dev.anachron.Rotation;
+import dev.anachron.Sample;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Measures the player's cluster: no labels overlap, and no mark of a cut lies on a healthy link. {@code
- * -Danachron.clusters=all} takes the whole catalogue, or its part that {@link Rotation} selects.
+ * -Danachron.clusters=all} takes the whole catalogue.
  */
 @ExtendWith(Screens.class)
 @Tag("long")
@@ -52,7 +52,7 @@ class ClusterViewTest {
     void everyStepOfAStoryCanBeRead(Screen screen) throws Exception {
         Library library = new Library();
         List<String> names = System.getProperty("anachron.clusters", "").equals("all")
-                ? Rotation.of(library.names())
+                ? Sample.of(library.names())
                 : List.of("dethroned-leader", "figure-eight");
         try (Opened opened = measuring(screen)) {
             List<String> flaws = new ArrayList<>();

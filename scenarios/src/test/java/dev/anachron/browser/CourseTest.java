@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A site as a student uses it. */
 @ExtendWith(Screens.class)
-@Tag("long-2")
+@Tag("long")
 class CourseTest {
 
     private static final Library LIBRARY = new Library();
@@ -75,7 +76,11 @@ class CourseTest {
 
     @Test
     void aStudentPredictsAndSolvesFromTheFirstLessonToTheLast(Screen screen) throws Exception {
-        Syllabus syllabus = Courses.shipped(LIBRARY.names());
+        Syllabus all = Courses.shipped(LIBRARY.names());
+        Syllabus syllabus = Sample.isActive()
+                ? Courses.shipped(
+                        all.lessons().stream().limit(2).map(Lesson::scenario).toList())
+                : all;
         try (Opened opened = withLinks(screen.running(course(syllabus), ""))) {
             Page page = opened.page();
             page.addInitScript(WITHOUT_BARS);

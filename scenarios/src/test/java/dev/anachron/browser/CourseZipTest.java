@@ -1,10 +1,8 @@
 package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.anachron.Rotation;
 import dev.anachron.library.Library;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.teach.course.Courses;
@@ -53,7 +51,7 @@ class CourseZipTest {
 
     @Test
     void aLessonIsFinishedBelowAPathOfAServer(Screen screen) throws Exception {
-        assumeFalse(Rotation.of(List.of("server")).isEmpty(), "another shard has it");
+
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/course/", exchange -> {

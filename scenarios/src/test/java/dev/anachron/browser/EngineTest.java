@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import dev.anachron.Rotation;
+import dev.anachron.Sample;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.course.StartingPoint;
@@ -50,11 +50,11 @@ class EngineTest {
     private Chromium chromium;
     private Page page;
 
-    /** A shard has time for only a few. */
+    /** The sample has time for only a few. */
     static List<String> scenarios() {
-        return Rotation.isActive()
+        return Sample.isActive()
                 ? List.of("small-election", "blocked-coordinator")
-                : Rotation.of(new Library().names());
+                : Sample.of(new Library().names());
     }
 
     @BeforeAll

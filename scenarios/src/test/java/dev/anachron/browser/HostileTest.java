@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Whatever a scenario says, it is text. */
 @ExtendWith(Screens.class)
-@Tag("long-7")
+@Tag("long")
 class HostileTest {
     @Test
     void aQuestionThatIsAScriptIsAQuestion(Screen screen) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The questions that a page derives for a variant about which its author asks nothing. */
 @ExtendWith(Screens.class)
-@Tag("long-11")
+@Tag("long")
 class LessonTest {
     @Test
     void whatHasNotHappenedIsHiddenUntilItWasPredicted(Screen screen) {

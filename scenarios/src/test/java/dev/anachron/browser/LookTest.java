@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
+import dev.anachron.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts. */
 @ExtendWith(Screens.class)
-@Tag("long-15")
+@Tag("long")
 class LookTest {
     @ParameterizedTest(name = "{0} at {1} × {2}")
     @CsvSource({
@@ -29,6 +30,7 @@ class LookTest {
         "lock,       390, 844",
         "hostile,    390, 844"
     })
+    @Sample.Rows({2, 5})
     void nothingIsWiderThanTheWindow(String name, int width, int height, Screen screen) {
         Path page = page(name, screen.pages());
         NewContextOptions window = new NewContextOptions().setViewportSize(width, height);

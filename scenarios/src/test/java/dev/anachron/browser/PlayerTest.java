@@ -40,7 +40,6 @@ class PlayerTest {
         }
     }
 
-    @Tag("long-11")
     @Test
     void anAddressThatMeansNothingOpensThePageAsItIs(Screen screen) {
         String begin;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A page is started again without a reload, and nothing is left of what was there before. */
 @ExtendWith(Screens.class)
-@Tag("long-11")
+@Tag("long")
 class RestartTest {
     /** The films of this page as plain data, unpacked by the page itself. */
     private static final String AGAIN = """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
@@ -51,6 +52,7 @@ class TakeOverTest {
                         + " +1 s; c2; c2: Take the lock at lock; +0.1 s; c2: Write x = 2 at storage; +0.1 s; Release; +0.1 s | lease=1m | fencing=token",
                 "blocked-coordinator | until Prepared; bern; bern: Crash; +1 s; +1 s; +1 s; bern: Restart; +1 s | lock-timeout=100ms | decisions=replicated",
             })
+    @Sample.Rows({3, 4})
     void anExerciseIsSolvedByClicks(
             String scenario, String clicks, String wrong, String right, Screen screen)
             throws Exception {

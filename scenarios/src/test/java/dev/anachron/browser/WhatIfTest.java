@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What if a message had been lost, or a fault had not struck: the command that finds out. */
 @ExtendWith(Screens.class)
-@Tag("long-11")
+@Tag("long")
 class WhatIfTest {
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 

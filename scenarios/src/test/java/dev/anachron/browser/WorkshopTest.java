@@ -3,6 +3,7 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is changed in the page, the whole page follows. */
 @ExtendWith(Screens.class)
-@Tag("long-3")
+@Tag("long")
 class WorkshopTest {
     private static final String CUT = "#knob-faults-1-for";
     private static final String SETTLED =
@@ -103,6 +104,7 @@ class WorkshopTest {
                 "run=%3Cimg%20src%3Dx%3E  | ‘run=<img src=x>’ is unknown",
                 "yaml=AAAA                | the scenario in it cannot be read",
             })
+    @Sample.Rows({1, 5})
     void whatALinkMayNotChangeIsRefusedInWords(String part, String why, Screen screen) {
         String link = "#variant-1@2.5s&" + part;
         try (Opened opened = screen.running(screen.pages().dethroned(), link).ready()) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No page contradicts itself, and all texts in its pictures can be read. {@link EveryScenarioTest} has the pages of the whole catalogue and looks at them, too; here
  * {@code -Danachron.only=chaos,pbs} chooses some.
  */
-@Tag("long-13")
+@Tag("long")
 class AgreementTest {
     private static final String QUICK = "dethroned-leader,two-primaries,gc-pause-lock";
 

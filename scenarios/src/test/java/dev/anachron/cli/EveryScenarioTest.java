@@ -2,7 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.Rotation;
+import dev.anachron.Sample;
 import dev.anachron.library.Library;
 import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("long")
 class EveryScenarioTest {
-    private static final List<String> SCENARIOS = Rotation.of(new Library().names());
+    private static final List<String> SCENARIOS = Sample.of(new Library().names());
     private static final List<String> RUN_TWICE = SCENARIOS.stream()
             .filter(name -> System.getProperty("anachron.elsewhere", "").equals("all")
                     || SCENARIOS.indexOf(name) % 4 == 0

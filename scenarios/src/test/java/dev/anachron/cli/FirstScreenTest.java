@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a reader sees of a page before scrolling: the question, the answer, and the moments that explain it. */
-@Tag("long-16")
+@Tag("long")
 class FirstScreenTest {
     private static final Pattern TAGS = Pattern.compile("<[^>]+>");
     private static final Pattern CAPTION = Pattern.compile("<li>(.*?)</li>");

@@ -246,7 +246,7 @@ class HostedLibraryTest {
     }
 
     /** Rewriting leaves these two orders, and each is the same in every second process. */
-    @Tag("long-8")
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

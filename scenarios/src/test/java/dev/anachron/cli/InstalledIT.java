@@ -152,7 +152,7 @@ class InstalledIT {
     }
 
     /** With the jar of this build, since a build of its own takes a minute. */
-    @Tag("long-7")
+    @Tag("long")
     @Test
     void theReadmesCommandsWorkInAFreshClone() throws Exception {
         Path sources = Path.of("..").toRealPath();

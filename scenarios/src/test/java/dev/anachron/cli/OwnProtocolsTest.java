@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --with}: a protocol that is no part of the program runs like the others. */
-@Tag("long-14")
+@Tag("long")
 class OwnProtocolsTest {
     private static final Path PAIR = Path.of("src/test/java/dev/anachron/compat/Pair.java");
     private static final String SCENARIO = """

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runnable jar, as people start it. */
-@Tag("long-13")
+@Tag("long")
 class ProgramIT {
     private static final Map<String, String> NO_LOCALE = Map.of("LC_ALL", "C");
 

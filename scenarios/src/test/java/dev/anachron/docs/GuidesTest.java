@@ -3,7 +3,7 @@ package dev.anachron.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.anachron.Rotation;
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.docs.Guide.Command;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class GuidesTest {
 
     @TestFactory
     Stream<DynamicTest> eachCommandDoesWhatItsGuideShows() throws IOException {
-        List<String> pages = Rotation.of(tree(GUIDES).stream()
+        List<String> pages = Sample.of(tree(GUIDES).stream()
                 .map(page -> GUIDES.relativize(page).toString())
                 .filter(page -> page.endsWith(".md"))
                 .toList());

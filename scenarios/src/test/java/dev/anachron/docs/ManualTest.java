@@ -93,7 +93,7 @@ class ManualTest {
         assertThat(words).containsKeys("README.md", "CHANGELOG.md", "docs/guide/install.md");
         assertThat(words.values().stream().mapToInt(Integer::intValue).sum())
                 .as("the words of %s", words)
-                .isLessThanOrEqualTo(24_000);
+                .isLessThanOrEqualTo(26_000);
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * scenarios with the same protocol, workload or fault; after its first effect there, it is not tried again. A key with a
  * notice is always tried, and must change nothing. {@code -Danachron.keys=5000} tries more scenarios.
  */
-@Tag("long-12")
+@Tag("long")
 class EveryKeyMattersTest {
     private static final int SCENARIOS = Integer.getInteger("anachron.keys", 500);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An addition to the language that the generator cannot draw fails here. */
-@Tag("long-3")
+@Tag("long")
 class GeneratorCoverageTest {
     private static final int SCENARIOS_AT_MOST = 20_000;
 

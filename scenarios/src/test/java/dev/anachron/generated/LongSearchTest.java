@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.Shrinkable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * and shrinks the first scenario with each kind of defect into {@code target/generated}.
  */
 @EnabledIfSystemProperty(named = "anachron.scenarios", matches = "\\d+\\.\\.\\d+")
+@Tag("long")
 class LongSearchTest {
     private static final Path FOLDER = Path.of("target", "generated");
     private static final int PROGRESS_EVERY = 10_000;

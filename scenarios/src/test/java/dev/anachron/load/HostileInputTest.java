@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Whatever the text is: a scenario, or problems that each have a place and a sentence. */
-@Tag("long-11")
-@net.jqwik.api.Tag("long-11")
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class HostileInputTest {
     private static final String GOOD = Fakes.contract();
 

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A nemesis draws from the seed what a person could have written. */
-@Tag("long-13")
-@net.jqwik.api.Tag("long-13")
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class NemesisTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final Span SHORT = new Span(SimTime.MILLI, SimTime.millis(100));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A scenario that names a timer which is not in a protocol's list is refused, so the list has to be whole. */
-@Tag("long-13")
+@Tag("long")
 class TimerTypesTest {
     private static final String SMALL = """
             name: t

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * each expectation follows from their number; all seeds together have more than one run of the scenario, and
  * there the bands are the scenario's own. {@code -Danachron.seeds=200} tries so many.
  */
-@Tag("long-12")
+@Tag("long")
 class ManyProbesTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 2);
     private static final long PROBES = 4_000;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What a scenario says is no accident of its seed: each expectation holds for every seed, or, where it says
  * {@code sometimes}, for some. By default two seeds are tried; {@code -Danachron.seeds=200} tries so many.
  */
-@Tag("long-12")
+@Tag("long")
 class ManySeedsTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 2);
 

@@ -2,7 +2,7 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.Rotation;
+import dev.anachron.Sample;
 import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
@@ -40,7 +40,7 @@ class SpilledRunTest {
             List.of("client-driven", "pbs", "pbs-replicas", "raft-election-timeouts");
 
     static List<String> scenarios() {
-        return Rotation.of(new Library()
+        return Sample.of(new Library()
                 .names().stream()
                         .filter(name -> !MORE_OF_THE_SAME.contains(name))
                         .toList());
@@ -64,7 +64,7 @@ class SpilledRunTest {
     }
 
     /** Each kind of store, and one with many events. */
-    @Tag("long-8")
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "async-failover, async",

@@ -3,6 +3,7 @@ package dev.anachron.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.Sample;
 import dev.anachron.base.Latency;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenario {@code pbs}: the store on its network against the model by itself, and against closed forms. */
-@Tag("long-6")
+@Tag("long")
 class VisibilityThroughTheStoreTest {
     private static final int MODELLED = 200_000;
     private static final long PROBED = 8_000;
@@ -81,6 +82,7 @@ class VisibilityThroughTheStoreTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"lnkd-ssd", "lnkd-disk", "ymmr", "ymmr-3.35", "wan", "exp-4", "exp-0.1"})
+    @Sample.Rows(2)
     void theScenarioDemandsWhatTheModelSays(String model) throws Exception {
         for (Variant variant : pbs("model=" + model)) {
             if (variant.name().equals("asks-one")) {
@@ -104,6 +106,7 @@ class VisibilityThroughTheStoreTest {
     /** The store agrees with the model wherever the two can be compared, not only at the tail. */
     @ParameterizedTest
     @ValueSource(strings = {"lnkd-ssd", "lnkd-disk", "ymmr", "wan", "exp-1"})
+    @Sample.Rows(2)
     void theStoreDoesWhatTheModelSays(String model) throws Exception {
         for (Variant variant : pbs("model=" + model)) {
             if (variant.name().equals("asks-one")) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a protocol or a scenario must not ask for ends with node, time and event. */
-@Tag("long-10")
+@Tag("long")
 class MisbehaviourTest {
     private static final Handler NOTHING = (self, out) -> {};
     private static final NodeId N1 = new NodeId("n1");

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Why clients waited, and why they got wrong answers, in random runs: word for word, as people read it. After a change on
  * purpose, {@code -Danachron.golden=rewrite} writes the texts anew.
  */
-@Tag("long-16")
+@Tag("long")
 class OutageTranscriptsTest {
     private static final List<String> SUBJECTS = List.of(
             "termination", "availability", "elections", "latency.read.max", "latency.write.max");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * says in which line of which class, and names what to use instead. The build asks the same list
  * about sim-core itself.
  */
-@Tag("long-3")
+@Tag("long")
 class DeterminismGuardTest {
     private static final Path LIST = Path.of("src", "build", "forbidden.txt");
     private static final String OFFENDER = """

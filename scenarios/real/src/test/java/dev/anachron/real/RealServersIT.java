@@ -184,7 +184,7 @@ class RealServersIT {
     }
 
     @Test
-    @Tag("long-13")
+    @Tag("long")
     void postgreSqlStartsWithMoreThanTenStandbys() throws Exception {
         output(
                 command(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code anachron sweep --engine spark} writes what the same sweep on one machine writes, byte for byte. */
@@ -78,6 +79,7 @@ class SparkSweepIT {
 
     /** An executor dies on the way; Spark starts another one, and no line is missing or there twice. */
     @Test
+    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
     void onAClusterThatLosesAnExecutor() throws Exception {
         try (Cluster cluster = Cluster.start(folder);
                 Program sweep = Program.anachron(
@@ -95,6 +97,7 @@ class SparkSweepIT {
 
     /** The executors have no file of the protocol, and get it from the driver. */
     @Test
+    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
     void aHuntWithAProtocolOfTheUser() throws Exception {
         // Users compile against our jar, which does not hold the annotations for null checks.
         String pair = Files.readString(Path.of("../src/test/java/dev/anachron/compat/Pair.java"));
@@ -141,6 +144,7 @@ class SparkSweepIT {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
     void bySparkSubmit() throws Exception {
         List<String> all = new ArrayList<>(List.of(
                 "org.apache.spark.deploy.SparkSubmit",

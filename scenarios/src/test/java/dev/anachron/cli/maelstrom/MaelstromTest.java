@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Maelstrom's command line, with a right and a wrong node for each workload. */
-@Tag("long-12")
+@Tag("long")
 class MaelstromTest {
     private static final Path NODES = Path.of("src/test/resources/dev/anachron/program");
     private static final String NODE = NODES.resolve("challenges.py").toString();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code anachron sweep} and {@code anachron merge}. */
-@Tag("long-14")
+@Tag("long")
 class SweepTest {
     /** Two seconds of three nodes whose leader is cut off; with local reads, some are old. */
     private static final String SCENARIO = """

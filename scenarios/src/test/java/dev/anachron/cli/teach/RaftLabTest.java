@@ -3,6 +3,7 @@ package dev.anachron.cli.teach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -39,13 +41,13 @@ class RaftLabTest {
     }
 
     @Test
-    @Tag("long-3")
+    @Tag("long")
     void theSolutionInPythonGetsAllPoints() throws IOException {
         assertAllPoints(python(text -> text));
     }
 
     @Test
-    @Tag("long-7")
+    @Tag("long")
     void theSolutionInGoGetsAllPointsAndItsStarterNone() throws IOException {
         assumeTrue(System.getProperty("anachron.go") != null, "no Go is named");
         Path sources = Files.createDirectory(folder.resolve("go"));
@@ -61,8 +63,8 @@ class RaftLabTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"python/raft.py", "java/Raft.java"})
-    @Tag("long-7")
-    void aStarterGetsNoPoints(String starter) {
+    @Tag("long")
+    void aStarterGetsNoPoints(String starter) throws IOException {
         assertThat(grade(LAB.resolve(starter), "ann").out())
                 .contains("\n0 of 100 points", "Expected availability");
     }
@@ -75,7 +77,7 @@ class RaftLabTest {
     }
 
     @Test
-    @Tag("long-7")
+    @Tag("long")
     void faultlessFactsDoNotMakeUpForWrongAnswers() throws Exception {
         assertThat(firstFailure(
                         java(text -> text.replace("store.put(key,", "store.putIfAbsent(key,"))))
@@ -83,7 +85,7 @@ class RaftLabTest {
     }
 
     @ParameterizedTest
-    @Tag("long-15")
+    @Tag("long")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -92,6 +94,7 @@ class RaftLabTest {
                 "while (term >= 0) {} | hangs",
                 "log.firstKey(); | NoSuchElementException"
             })
+    @Sample.Rows(4)
     void aJavaProgramFailsWithItsCauseAndLine(String statement, String cause) throws Exception {
         assertThat(firstFailure(java(text -> text.replace("votes.clear();", statement))))
                 .contains(cause, "in onTimer (Raft.java:");
@@ -117,7 +120,7 @@ class RaftLabTest {
         assertThat(missed).hasSizeLessThan(2);
     }
 
-    private void assertAllPoints(Path solution) {
+    private void assertAllPoints(Path solution) throws IOException {
         for (int i = 1; i <= Integer.getInteger("anachron.students", 1); i++) {
             Ran ran = grade(solution, "student" + i);
             assertThat(ran.out())
@@ -127,10 +130,28 @@ class RaftLabTest {
         }
     }
 
-    private Ran grade(Path code, String student) {
+    /** In the sample, each task has one seed and each hunt a few runs. */
+    private Path lab() throws IOException {
+        if (!Sample.isActive()) {
+            return LAB.resolve("lab.yaml");
+        }
+        Path copy = Files.createDirectories(folder.resolve("lab"));
+        try (Stream<Path> files = Files.list(LAB)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.writeString(
+                        copy.resolve(file.getFileName()),
+                        Files.readString(file)
+                                .replaceAll("runs: \\d+", "runs: 8")
+                                .replaceAll("seeds: \\d+", "seeds: 1"));
+            }
+        }
+        return copy.resolve("lab.yaml");
+    }
+
+    private Ran grade(Path code, String student) throws IOException {
         return Ran.of(
                 "grade",
-                LAB.resolve("lab.yaml").toString(),
+                lab().toString(),
                 "--with",
                 code.toString(),
                 "--student",

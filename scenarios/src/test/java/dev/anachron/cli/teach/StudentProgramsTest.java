@@ -2,6 +2,7 @@ package dev.anachron.cli.teach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.Main;
 import dev.anachron.result.JsonTree;
 import java.io.IOException;
@@ -117,7 +118,7 @@ class StudentProgramsTest {
     }
 
     @Test
-    @Tag("long-9")
+    @Tag("long")
     void theDiskSurvivesACrashUnlessItFails() throws IOException {
         String run = "run restart.yaml --no-report";
         assertThat(with("disk", run)).endsWith("exit 0");
@@ -134,7 +135,7 @@ class StudentProgramsTest {
     }
 
     @Test
-    @Tag("long-9")
+    @Tag("long")
     void filesNeedPrivateFolders() throws IOException {
         assertThat(with("file", "grade lab.yaml --student a"))
                 .contains("10 of 20 points", "'state.json'", "private-folders: true");
@@ -157,7 +158,8 @@ class StudentProgramsTest {
         "hang, hangs",
         "bad-fact, did you mean 'commit'"
     })
-    @Tag("long-8")
+    @Tag("long")
+    @Sample.Rows({1, 3})
     void aMisbehavingNodeFailsOnlyItsTask(String how, String cause) throws Exception {
         assertThat(with(how, "grade lab.yaml --student a --out g"))
                 .contains("10 of 20 points", "at 0.201000s, n1 failed", cause)
@@ -176,7 +178,7 @@ class StudentProgramsTest {
     }
 
     @Test
-    @Tag("long-9")
+    @Tag("long")
     void codeThatDoesNotCompileGetsAResult() throws IOException {
         Files.writeString(folder.resolve("Raft.java"), "class {");
         assertThat(said("grade lab.yaml --student a --out g --with Raft.java")).endsWith("exit 2");
@@ -184,7 +186,7 @@ class StudentProgramsTest {
     }
 
     @Test
-    @Tag("long-12")
+    @Tag("long")
     void theResultOfANodeThatExitsCanBeShrunk() throws IOException {
         assertThat(maelstrom("-w lin-kv --node-count 2 --rate 40 exit"))
                 .contains("Invalid", "Result: m");
@@ -194,7 +196,7 @@ class StudentProgramsTest {
     }
 
     @Test
-    @Tag("long-14")
+    @Tag("long")
     void aHuntReadsRolesAndKeepsOddValues() throws IOException {
         assertThat(with("leader", "hunt restart.yaml --nodes 2 --runs 3"))
                 .contains("election-safety is violated");
@@ -205,7 +207,7 @@ class StudentProgramsTest {
     }
 
     @Test
-    @Tag("long-14")
+    @Tag("long")
     void nodesStartAtDifferentTimesAndKeepTheirNames() throws IOException {
         assertThat(maelstrom("-w unique-ids --node-count 3 --rate 10")).endsWith("Valid. exit 0");
         for (String nodes : List.of("3", "2,4")) {
@@ -229,13 +231,14 @@ class StudentProgramsTest {
                 "lin-kv --node-count 1 --key-count 1 --rate 40 refuse | Valid. exit 0",
                 "lin-kv --node-count 1 --key-count 1 --rate 40 --availability total refuse | Invalid. exit 1"
             })
-    @Tag("long-12")
+    @Tag("long")
+    @Sample.Rows({2, 6})
     void theVerdictIsMaelstroms(String words, String verdict) throws IOException {
         assertThat(maelstrom("-w " + words)).contains(verdict);
     }
 
     @Test
-    @Tag("long-9")
+    @Tag("long")
     void anInterruptedHuntLeavesNothing() throws Exception {
         Process hunt = start("hunt reads.yaml --with node.py --with-argument daemon");
         Set<ProcessHandle> seen = new HashSet<>();

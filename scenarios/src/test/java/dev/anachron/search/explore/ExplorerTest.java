@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Everything that can happen is tried, and what is left out makes no difference. */
-@Tag("long-14")
+@Tag("long")
 class ExplorerTest {
     private static final int ANY = Integer.MAX_VALUE;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * run. {@link LessonClaims} judges the answer. Any other text may appear only with the very run
  * that its author saw, which the hash of the trace shows.
  */
-@Tag("long-6")
+@Tag("long")
 class LessonSentencesTest {
     private static final int SEEDS = 20;
 

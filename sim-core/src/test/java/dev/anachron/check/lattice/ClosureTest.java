@@ -30,7 +30,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Random histories: no verdict contradicts another one, nor, where it is certain, the definitions. */
-@Tag("long-10")
+@Tag("long")
 class ClosureTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final List<Checker> ALONE =

@@ -40,11 +40,14 @@ import org.junit.jupiter.params.provider.CsvSource;
  * out are values written twice, reads of what nobody wrote and sessions that go on after a write of
  * unknown outcome.
  */
-@Tag("long-4")
+@Tag("long")
 class DefinitionsTest {
     private static final String KEYS = "xy";
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final int LONGER = Integer.getInteger("anachron.operations", 6) - 6;
+    /** The sample of {@code .ci/run} has one in this many of the longer histories. */
+    private static final int ONE_IN = Boolean.getBoolean("anachron.sample") ? 13 : 1;
+
     private static final int ALL = Integer.getInteger("anachron.all", 4);
     private static final List<String> MODELS = List.of(
             "sequential",
@@ -103,7 +106,7 @@ class DefinitionsTest {
         int[] lengths =
                 Arrays.stream(sessions.split("\\+")).mapToInt(Integer::parseInt).toArray();
         lengths[0] += LONGER;
-        int step = LONGER > 0 ? 1 : oneIn;
+        int step = LONGER > 0 ? 1 : oneIn * ONE_IN;
         int[] seen = {0};
         new Histories(lengths, objects, unknown).forEach(operations -> {
             if (seen[0]++ % step == 0) {
@@ -173,8 +176,13 @@ class DefinitionsTest {
         int[] lengths =
                 Arrays.stream(sessions.split("\\+")).mapToInt(Integer::parseInt).toArray();
         boolean registers = objects.chars().allMatch(kind -> "dr".indexOf(kind) >= 0);
+        int[] seen = {0};
         Map<String, Integer> open = new TreeMap<>();
         new Histories(lengths, objects, unknown).forEach(operations -> {
+            // A number of undecided histories can only be compared for all of them.
+            if (undecided == 0 && seen[0]++ % ONE_IN != 0) {
+                return;
+            }
             Definitions definitions = new Definitions(operations);
             for (Checker checker : CHECKERS) {
                 if (registers || !BY_SOURCE.contains(checker.name())) {

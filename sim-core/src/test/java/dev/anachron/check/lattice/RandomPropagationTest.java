@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The session guarantees against their definitions, on histories that are too long
  * to try them all. {@code -Danachron.histories=20000} tries more.
  */
-@Tag("long-10")
+@Tag("long")
 class RandomPropagationTest {
     private static final int HISTORIES = Integer.getInteger("anachron.histories", 250);
     private static final String KEYS = "xyz";

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Stores without a leader in which the greatest number wins, while the clocks that give the numbers
  * are wrong.
  */
-@Tag("long-14")
-@net.jqwik.api.Tag("long-14")
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class WrongClocksTest {
     /** Any order of changes may explain them. */
     private static final List<String> ANY_ORDER =

@@ -1,6 +1,7 @@
 package dev.anachron.check.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -13,11 +14,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store that works passes, and one transaction that goes wrong among many is found. */
-@Tag("long-16")
+@Tag("long")
 class HealthyStoreTest {
     @ParameterizedTest(name = "lists={0}, {1} keys, {2} clients")
     @CsvSource({"true, 5, 3", "true, 20, 10", "false, 5, 3", "false, 20, 10", "false, 20, 60"})
     void passesAndOneStaleSnapshotDoesNot(boolean lists, int keys, int clients) {
+        assumeFalse(clients > 10 && Boolean.getBoolean("anachron.sample"), "not in the sample");
         int found = 0;
         for (int seed = 0; seed < 4; seed++) {
             Map<String, Verdict> healthy =

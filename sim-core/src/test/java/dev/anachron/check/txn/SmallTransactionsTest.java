@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On small random histories the judge agrees with the definitions; {@code -Danachron.transactions=N} tries more. */
-@Tag("long-10")
+@Tag("long")
 class SmallTransactionsTest {
     private static final int HISTORIES = Integer.getInteger("anachron.transactions", 2_500);
     private static final List<String> LEVELS = Isolation.MAP.levels().stream()

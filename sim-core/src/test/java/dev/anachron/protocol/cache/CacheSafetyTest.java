@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the time that a message takes is added: with one among 1,000 seeds and two layers it was 61 ms. With
  * {@code -Danachron.seeds=1000} over as many seeds.
  */
-@Tag("long-14")
+@Tag("long")
 class CacheSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 40);
     private static final long TTL_MILLIS = 300;

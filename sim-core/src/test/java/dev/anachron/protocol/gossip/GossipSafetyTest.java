@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Three replicas change counters, sets, registers and a text under random partitions, crashes, pauses and loss. With
  * {@code -Danachron.seeds=1000} over as many seeds.
  */
-@Tag("long-14")
+@Tag("long")
 class GossipSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 30);
     private static final List<String> OBJECTS = List.of("likes", "cart", "x", "text");

@@ -28,7 +28,7 @@ import net.jqwik.api.Tag;
  * Paxos under random partitions, crashes, restarts, pauses, loss and duplicates: what is chosen stays chosen,
  * and once the faults are over everybody decides.
  */
-@Tag("long-9")
+@Tag("long")
 class PaxosSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 100);
 

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * PBFT with four replicas under random partitions, crashes, restarts, pauses and loss, and with a traitor among them:
  * no two replicas decide differently, and a second after the last fault all requests are decided.
  */
-@Tag("long-9")
-@net.jqwik.api.Tag("long-9")
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class PbftSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 60);
 

@@ -26,7 +26,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
 /** A primary-backup store under random partitions, crashes, pauses and loss, over a hundred seeds. */
-@Tag("long-9")
+@Tag("long")
 class PrimaryBackupSafetyTest {
     private static final List<String> SAFETY = List.of(
             "election-safety",

@@ -28,7 +28,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
 /** A store without a leader under random partitions, crashes, pauses and loss, over a hundred seeds. */
-@Tag("long-9")
+@Tag("long")
 class QuorumSafetyTest {
     private static final List<String> PROMISES =
             List.of("linearizable", "monotonic-reads", "read-your-writes", "durability");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Raft as it is deployed, under random faults: every promise holds. */
-@Tag("long-9")
+@Tag("long")
 class RaftDeployedSafetyTest {
     private static final int SEEDS = 40;
 

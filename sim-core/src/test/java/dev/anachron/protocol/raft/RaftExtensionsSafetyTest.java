@@ -34,7 +34,7 @@ import net.jqwik.api.Tag;
  * What Raft gained since the paper's Figure 2, all of it at once, under random faults: every promise
  * holds, and each rule that a switch breaks is missed.
  */
-@Tag("long-9")
+@Tag("long")
 class RaftExtensionsSafetyTest {
     private static final List<String> PROMISES = List.of(
             "election-safety",

@@ -28,7 +28,7 @@ import net.jqwik.api.constraints.LongRange;
  * Raft under random partitions, crashes, pauses and loss. The paper's five safety properties (Figure
  * 3) are checked at every event; what clients saw must be linearizable where the reads are safe.
  */
-@Tag("long-9")
+@Tag("long")
 class RaftSafetyTest {
     private static final List<String> SAFETY = List.of(
             "election-safety",

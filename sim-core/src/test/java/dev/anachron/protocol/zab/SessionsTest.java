@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sessions, their nodes and their watches, and the recipes that rely on them, in all kinds of trouble; with
  * {@code -Danachron.seeds=1000} over as many seeds.
  */
-@Tag("long-9")
+@Tag("long")
 class SessionsTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 60);
 

@@ -23,7 +23,7 @@ import net.jqwik.api.Tag;
  * ZAB in all kinds of trouble, a hundred seeds of each. The checkers' names are Raft's; in the paper's words
  * they are integrity, total order and agreement, and primary order (section III).
  */
-@Tag("long-9")
+@Tag("long")
 class ZabSafetyTest {
     private static final List<String> SAFETY = List.of(
             "election-safety",

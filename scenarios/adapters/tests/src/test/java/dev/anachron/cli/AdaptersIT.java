@@ -73,9 +73,9 @@ class AdaptersIT {
         assertThat(ran.exitCode()).as(ran.output()).isEqualTo(row.exitCode());
     }
 
-    @Tag("long-8")
+    @Tag("long")
     @ParameterizedTest
-    @MethodSource("firstRows")
+    @MethodSource("verifiedRows")
     void otherProcessesComputeTheSameRun(Row row) {
         Ran ran = anachron(words(row, "verify", "--variant", "base"));
         assertThat(ran.output()).contains("same in 9 processes");
@@ -89,5 +89,10 @@ class AdaptersIT {
                 .filteredOn(line -> line.contains("\"kind\":\"log\""))
                 .isNotEmpty()
                 .noneMatch(line -> line.contains(" {} "));
+    }
+
+    /** Each takes nine processes, so the sample of {@code .ci/run} has one. */
+    static Stream<Row> verifiedRows() throws IOException {
+        return firstRows().limit(Boolean.getBoolean("anachron.sample") ? 1 : Long.MAX_VALUE);
     }
 }
