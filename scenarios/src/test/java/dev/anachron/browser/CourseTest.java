@@ -78,8 +78,12 @@ class CourseTest {
     void aStudentPredictsAndSolvesFromTheFirstLessonToTheLast(Screen screen) throws Exception {
         Syllabus all = Courses.shipped(LIBRARY.names());
         Syllabus syllabus = Sample.isActive()
-                ? Courses.shipped(
-                        all.lessons().stream().limit(2).map(Lesson::scenario).toList())
+                ? new Syllabus(
+                        all.title(),
+                        all.lessons().subList(0, 2),
+                        all.challenges(),
+                        all.levels(),
+                        all.choices())
                 : all;
         try (Opened opened = withLinks(screen.running(course(syllabus), ""))) {
             Page page = opened.page();

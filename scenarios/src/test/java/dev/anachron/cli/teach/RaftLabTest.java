@@ -142,7 +142,8 @@ class RaftLabTest {
                         copy.resolve(file.getFileName()),
                         Files.readString(file)
                                 .replaceAll("runs: \\d+", "runs: 8")
-                                .replaceAll("seeds: \\d+", "seeds: 1"));
+                                .replaceAll("seeds: \\d+", "seeds: 1")
+                                .replace(".yaml }", ".yaml, seeds: 1 }"));
             }
         }
         return copy.resolve("lab.yaml");
