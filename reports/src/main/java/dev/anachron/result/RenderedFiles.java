@@ -11,6 +11,7 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Svg;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

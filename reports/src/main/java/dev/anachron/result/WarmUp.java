@@ -9,6 +9,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
+
 import java.util.List;
 
 /** Loads what a report will need, for a processor that has nothing to do during a simulation. */

@@ -22,7 +22,7 @@ class ThreeBrowsersIT {
     private static final String SETTLED =
             "Anachron.experiment?.wanted === %d && !Anachron.experiment.running";
     private static final String TAKEN_OVER = "Anachron.takenOver?.run?.isCurrent()";
-    private static final String TAKE_OVER = "//button[@class = 'take']";
+    private static final String TAKE_OVER = "//header//*[contains(@class, 'take')]";
 
     /** An empty module, packed. It compiles, and fails only when it starts. */
     private static final String NO_ENGINE = "XQAAgAAIAAAAAAAAAAAAGU/r+CfFtIsZ///+nGAA";

@@ -4,6 +4,7 @@ import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Text;
+
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.Graphics2D;
