@@ -632,6 +632,9 @@
                 <compilerArgs combine.children="append">
                   <arg>-J-XX:+UseSerialGC</arg>
                   <arg>-J-Xmn400m</arg>
+                  <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                  <arg>-J-XX:+UseTransparentHugePages</arg>
+                  <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>

@@ -3,7 +3,6 @@ package dev.anachron.browser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +13,12 @@ import java.util.stream.Stream;
 
 /** The browser that is installed, without a window. None is ever downloaded. */
 final class Chromium implements AutoCloseable {
-    private static final List<String> NAMES =
-            List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
+    private static final List<String> NAMES = List.of(
+            "chromium-headless-shell",
+            "chromium",
+            "chromium-browser",
+            "google-chrome",
+            "google-chrome-stable");
 
     /** What a browser does for its own sake is off; root may not have a sandbox. */
     static final List<String> FLAGS = List.of(

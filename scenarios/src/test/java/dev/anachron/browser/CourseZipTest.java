@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class CourseZipTest {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
     void aLessonIsFinishedBelowAPathOfAServer(Screen screen) throws Exception {
 
         HttpServer server =

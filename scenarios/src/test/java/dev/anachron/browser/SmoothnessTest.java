@@ -2,6 +2,7 @@ package dev.anachron.browser;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonParser;
+import dev.anachron.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SmoothnessTest {
     private static final List<String> VIEWS =
             List.of("timeline", "messages", "cluster", "state", "clocks", "transcript");
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = Sample.isActive() ? 1 : 5;
 
     /** It has a wrong clock; without one the page hides the view of clocks. */
     private static final String VARIANT = "lease-drift";
@@ -61,7 +62,7 @@ class SmoothnessTest {
                     opening[0] / 1e3);
             print("| view | in sight | frames a second | median frame | slowest frame of 20 |"
                     + " script of a frame |%n|---|---|---|---|---|---|%n");
-            for (String view : VIEWS) {
+            for (String view : Sample.isActive() ? VIEWS.subList(0, 1) : VIEWS) {
                 opened.view(1, view);
                 scrub(opened, view, "whole run", "Anachron.stage.end");
                 scrub(opened, view, "10 s", "1e10");

@@ -2,6 +2,7 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,14 @@ class ThreeBrowsersIT {
             turnsAKnob(browser);
             takesOver(browser);
             browser.saveScreenshot(Path.of("target", "take-over-" + kind + ".png"));
+        }
+    }
 
+    @ParameterizedTest
+    @EnumSource
+    @Sample.Rows(1)
+    void aFailedStartFallsBackOrSaysWhatToDo(WebDriver.Browser kind) throws Exception {
+        try (WebDriver browser = WebDriver.start(kind, folder)) {
             // After a failed start, a site falls back to the engine in JavaScript.
             browser.open(folder.resolve("site/small-election.html"));
             takesOver(browser);
