@@ -109,7 +109,9 @@ final class ClientPhrases {
                 nanos -> nanos == 0 ? "no back-off" : "back-off up to " + time(nanos));
         clients.add(
                 one -> one.insistence().waits(),
-                waits -> waits ? "one request at a time" : "overlapping requests");
+                waits -> waits ? "one request at a time" : "each request replacing the last");
+        clients.add(
+                one -> one.insistence().open(), open -> open ? "open arrivals" : "closed arrivals");
         clients.add(one -> one.active().fromNanos(), nanos -> "a start at " + time(nanos));
     }
 

@@ -3,9 +3,9 @@ package dev.anachron.page;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.check.MeasureSentences;
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,7 +59,14 @@ final class ComparisonSentences {
      * @param withMain whether the first sentence has left out the result of its own variant
      */
     String clauses(boolean withMain) {
-        String own = withMain ? "in the whole run, " + result(main) : "";
+        String own = withMain
+                ? (main.variant().setup().measuring().hasWindow()
+                                        && Findings.measured(main, subject.name())
+                                                .isPresent()
+                                ? "as measured, "
+                                : "in the whole run, ")
+                        + result(main)
+                : "";
         if (others.isEmpty()) {
             return own;
         }
@@ -99,7 +106,7 @@ final class ComparisonSentences {
     /** The greatest value divided by the least; NaN if a variant has none. */
     private double factor(String cost) {
         List<Double> values = report.variants().stream()
-                .map(one -> Findings.number(one, cost))
+                .map(one -> Findings.compared(one, cost))
                 .sorted()
                 .toList();
         return values.get(values.size() - 1) / values.get(0);
@@ -107,13 +114,22 @@ final class ComparisonSentences {
 
     /** {@code 18.7 ms with R=2 and 9 ms with R=1}; only the extremes if there are many. */
     private String amounts(String measure) {
-        Function<Judged, String> amount = one -> one.measure(measure) == 0
-                        && Phrases.counts(measure)
-                ? "none"
-                : MeasureSentences.amount(
-                        measure, one.measure(measure), one.measured(measure).unit());
+        Function<Judged, String> amount =
+                one -> Phrases.counts(measure) && one.measure(measure) == 0
+                        ? "none"
+                        : ShownLatency.of(measure, one.dossier())
+                                .map(shown -> MeasureSentences.amount(shown)
+                                        + shown.account()
+                                                .losses()
+                                                .map(lost -> " (" + lost + ")")
+                                                .orElse(""))
+                                .orElseGet(() -> MeasureSentences.amount(
+                                        measure,
+                                        one.measure(measure),
+                                        one.measured(measure).unit()));
         List<String> all = grouped(amount).values().stream()
-                .sorted(Comparator.comparingDouble(group -> group.get(0).measure(measure)))
+                .sorted(Comparator.comparingDouble(
+                        group -> Findings.compared(group.get(0), measure)))
                 .map(group -> amount.apply(group.get(0)) + " " + where(group))
                 .toList();
         return all.size() <= NAMES_AT_MOST

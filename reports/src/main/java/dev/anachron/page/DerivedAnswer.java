@@ -12,7 +12,6 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Setup;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +64,7 @@ final class DerivedAnswer {
 
     /** The greater, the better; NaN, which sorts last, if the subject has no number. */
     private static double merit(Judged judged, Subject subject) {
-        double value = Findings.number(judged, subject.name());
+        double value = Findings.compared(judged, subject.name());
         return Limits.measure(subject.name()).filter(Measure::moreIsBetter).isPresent()
                 ? value
                 : -value;

@@ -1,11 +1,11 @@
 package dev.anachron.page;
 
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.scenario.Expectation;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -86,5 +86,21 @@ public final class Findings {
         return judged.findings().stream()
                 .filter(finding -> SAFETY.contains(finding.checker()))
                 .toList();
+    }
+
+    /** A latency for a table or a mark, in which requests without an answer count. */
+    static String latency(Judged judged, String measure) {
+        return ShownLatency.of(measure, judged.dossier())
+                .map(ShownLatency::value)
+                .map(one -> one.over() ? one.text() : Texts.millis(one.millis()))
+                .orElse(Texts.millis(Double.NaN));
+    }
+
+    /** The number by which variants are compared. A latency is infinite if its request got no answer. */
+    static double compared(Judged judged, String measure) {
+        return ShownLatency.of(measure, judged.dossier())
+                .map(ShownLatency::value)
+                .map(one -> one.over() ? Double.POSITIVE_INFINITY : one.millis())
+                .orElseGet(() -> number(judged, measure));
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.check.SelectedMeasure;
+
 /**
  * The parts of a measure's name, such as {@code latency.read.p99} or {@code election-time.mean}.
  *
@@ -9,8 +11,8 @@ package dev.anachron.page;
  */
 record MeasureName(String family, String operation, String statistic) {
     static MeasureName of(String name) {
-        String[] parts = name.split("\\.", -1);
-        boolean latency = parts.length == 3 && parts[0].equals("latency");
+        String[] parts = SelectedMeasure.wholeOf(name).split("\\.", -1);
+        boolean latency = parts.length >= 3 && parts[0].equals("latency");
         return new MeasureName(
                 parts[0], latency ? parts[1] : "", parts.length > 1 ? parts[parts.length - 1] : "");
     }

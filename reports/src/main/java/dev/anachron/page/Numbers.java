@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.check.SelectedMeasure;
 import java.util.Map;
 
 /** The names of measures in words. */
@@ -8,6 +9,9 @@ final class Numbers {
             Map.entry("unavailable-for", "longest without an answer"),
             Map.entry("converged-after", "well again after"),
             Map.entry("availability", "share of the time without waiting in vain"),
+            Map.entry("stale-share", "share of stale reads"),
+            Map.entry("utilisation.processor", "utilisation of the busiest processor"),
+            Map.entry("utilisation.disk", "utilisation of the busiest disk"),
             Map.entry("aborts", "aborted attempts"),
             Map.entry("elections", "elections won"),
             Map.entry("stale-reads", "reads that returned an old value"),
@@ -29,6 +33,10 @@ final class Numbers {
 
     /** {@code latency.write.p95} is the 95th percentile of a write's latency. */
     static String words(String measure) {
+        return ofAll(SelectedMeasure.wholeOf(measure)) + SelectedMeasure.suffix(measure);
+    }
+
+    private static String ofAll(String measure) {
         MeasureName name = MeasureName.of(measure);
         if (name.isLatency()) {
             return which(name) + " latency of " + name.operation() + "s";

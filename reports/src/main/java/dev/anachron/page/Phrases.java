@@ -1,7 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.check.Checkers;
-
+import dev.anachron.check.SelectedMeasure;
 import java.util.List;
 import java.util.Map;
 
@@ -50,6 +50,10 @@ final class Phrases {
             Map.entry("unavailable-for", "without an answer"),
             Map.entry("converged-after", "until all was well again"),
             Map.entry("aborts", "attempts aborted"),
+            Map.entry("throughput", "answered"),
+            Map.entry("stale-share", "of reads stale"),
+            Map.entry("utilisation.processor", "load on the busiest processor"),
+            Map.entry("utilisation.disk", "load on the busiest disk"),
             Map.entry("longest-queue", "in the longest queue"),
             Map.entry("elections", "elections won"),
             Map.entry("refused-writes", "writes refused"),
@@ -186,7 +190,7 @@ final class Phrases {
 
     /** The text after the number: {@code elections won}, or {@code election won} after a 1. */
     static String after(String measure, double value) {
-        String words = after(measure);
+        String words = after(SelectedMeasure.wholeOf(measure)) + SelectedMeasure.suffix(measure);
         return value == 1 ? SINGULAR.getOrDefault(measure, words) : words;
     }
 

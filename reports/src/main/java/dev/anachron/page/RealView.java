@@ -13,7 +13,6 @@ import dev.anachron.report.real.RealComparison;
 import dev.anachron.report.real.RealComparison.Variant;
 import dev.anachron.report.real.RunSample;
 import dev.anachron.spi.Spelling;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
@@ -74,7 +73,7 @@ public final class RealView {
         return "The simulation " + (where.isEmpty() ? "agrees" : "disagrees") + " with "
                 + servers(comparison)
                 + (where.isEmpty() ? "." : " on " + String.join("; on ", where) + ".")
-                + (latencies ? " Latencies differ; the real ones depend on this machine." : "")
+                + (latencies ? " RequestAccount differ; the real ones depend on this machine." : "")
                 + busy(comparison);
     }
 

@@ -3,8 +3,8 @@ package dev.anachron.page;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +36,13 @@ final class ResultSentences {
         return Findings.named(judged, uncounted ? promise : subject)
                 .map(finding -> PromiseSentences.clause(finding.checker(), finding.status()))
                 .or(() -> Findings.measured(judged, subject)
-                        .filter(one -> !Double.isNaN(one.value()))
-                        .map(one -> MeasureSentences.clause(subject, one.value(), one.unit())))
+                        .filter(one -> !Double.isNaN(Findings.compared(judged, subject)))
+                        .map(one -> MeasureSentences.clause(
+                                        subject, one.value(), one.unit(), judged.dossier())
+                                + ShownLatency.of(subject, judged.dossier())
+                                        .flatMap(ShownLatency::reservation)
+                                        .map(hidden -> " (" + hidden + ")")
+                                        .orElse("")))
                 .orElse("there was nothing to measure");
     }
 
@@ -46,7 +51,7 @@ final class ResultSentences {
         return TwoHolders.of(judged)
                 .map(TwoHolders::clause)
                 .orElseGet(() -> silence > 0
-                        ? silence(silence)
+                        ? silence(judged, silence)
                         : Findings.names(judged.findings(), Status.UNKNOWN).isEmpty()
                                 ? kept(judged)
                                 : "no broken promise was found");
@@ -60,8 +65,9 @@ final class ResultSentences {
                 .orElse("no promise was broken");
     }
 
-    private static String silence(long nanos) {
-        return MeasureSentences.clause(Subject.OUTAGE, SimTime.toMillis(nanos), "ms");
+    private static String silence(Judged judged, long nanos) {
+        return MeasureSentences.clause(
+                Subject.OUTAGE, SimTime.toMillis(nanos), "ms", judged.dossier());
     }
 
     /** The clause with what it must not hide: grave harm, the lack of a test, or an outage. */
@@ -86,7 +92,7 @@ final class ResultSentences {
             return Optional.of(vacuity(judged));
         }
         long silence = mark.good() ? VariantHeadline.outageNanos(judged) : 0;
-        return silence > 0 ? Optional.of(silence(silence)) : Optional.empty();
+        return silence > 0 ? Optional.of(silence(judged, silence)) : Optional.empty();
     }
 
     /** Why a run is vacuous. A remedy may be the very reason that a fault changes nothing. */

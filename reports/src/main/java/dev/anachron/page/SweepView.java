@@ -37,12 +37,13 @@ public record SweepView(
     private static final Set<String> ASKED = Set.of(
             "availability",
             "elections",
-            "latency.read.p99",
-            "latency.write.p99",
+            "latency.read.sent.p99",
+            "latency.write.sent.p99",
             "lost-writes",
             "messages-per-operation",
             "stale-reads",
             "staleness.p99",
+            "throughput",
             "unavailable-for");
 
     private static final double WIDTH = 300;
@@ -215,7 +216,9 @@ public record SweepView(
 
     private static List<Numbers> numbers(List<Tally> tallies) {
         List<Numbers> numbers = new ArrayList<>();
-        for (Measure measure : Measures.ALL) {
+        for (Measure measure : Measures.with(
+                Measures.ALL,
+                tallies.stream().flatMap(tally -> tally.measures().keySet().stream()))) {
             List<Tally> having = tallies.stream()
                     .filter(tally -> tally.measures().containsKey(measure.name()))
                     .toList();

@@ -3,8 +3,11 @@ package dev.anachron.page;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.MeasureSentences;
+import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Outages;
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
@@ -12,7 +15,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Report;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -101,6 +103,9 @@ public record VariantHeadline(String value, String what, String but, String styl
         VariantHeadline mark = bare(judged, asked);
         Optional<Harm> harm = besides(judged, asked, mark);
         String other = harm.map(one -> words(judged, one)).orElseGet(() -> readOnly(judged, asked));
+        if (mark.style().equals(PLAIN) && !mark.but().isEmpty()) {
+            other = other.isEmpty() ? mark.but() : mark.but() + ", and " + other;
+        }
         if (mark.wrong()) {
             return mark.but(other, BAD);
         }
@@ -222,6 +227,8 @@ public record VariantHeadline(String value, String what, String but, String styl
         }
         return Findings.status(judged, subject)
                 .map(status -> promise(judged, subject, status))
+                .or(() -> ShownLatency.of(subject, judged.dossier())
+                        .map(shown -> latency(subject, shown)))
                 .or(() -> Findings.measured(judged, subject).map(VariantHeadline::number))
                 .orElse(UNMEASURED);
     }
@@ -284,6 +291,24 @@ public record VariantHeadline(String value, String what, String but, String styl
                 : new VariantHeadline("", "undecided", "", OPEN);
     }
 
+    private static VariantHeadline latency(String measure, ShownLatency shown) {
+        String hidden = shown.reservation().orElse("");
+        return shown.value().over()
+                ? new VariantHeadline(
+                        shown.value().text(),
+                        "for the " + shown.statistic() + SelectedMeasure.suffix(measure) + ": "
+                                + hidden,
+                        "",
+                        PLAIN)
+                : new VariantHeadline(
+                        shown.value().nanos() == 0
+                                ? "0 ms"
+                                : Texts.span(shown.value().nanos()),
+                        Phrases.after(measure, shown.value().millis()),
+                        hidden,
+                        PLAIN);
+    }
+
     private static VariantHeadline number(Measured measured) {
         double value = measured.value();
         String what = Phrases.after(measured.measure(), value);
@@ -303,6 +328,7 @@ public record VariantHeadline(String value, String what, String but, String styl
             return Texts.percent(value, above, below);
         }
         return switch (measured.unit()) {
+            case "/s" -> MeasureSentences.amount("", value, "/s");
             case "%" -> Texts.percent(value / 100, above, below);
             case "ms" -> value == 0 ? "0 ms" : Texts.span((long) (value * SimTime.MILLI));
             default ->
@@ -325,7 +351,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                 .filter(kind -> isFarMore(judged, report, "latency." + kind + ".p50"))
                 .limit(1)
                 .map(kind -> "a " + kind + " takes "
-                        + Texts.millis(Findings.number(judged, "latency." + kind + ".p50")))
+                        + Findings.latency(judged, "latency." + kind + ".p50"))
                 .collect(Collectors.joining());
     }
 

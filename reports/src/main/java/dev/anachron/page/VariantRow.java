@@ -6,7 +6,6 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Expectation.Written;
-
 import java.util.List;
 
 /** The row of a variant in the comparison table, as texts. */
@@ -164,9 +163,9 @@ public record VariantRow(
                 verdict(judged, "linearizable"),
                 verdict(judged, promise),
                 Texts.number(Findings.number(judged, "stale-reads")),
-                Texts.millis(Findings.number(judged, "latency.read.p50")),
-                Texts.millis(Findings.number(judged, "latency.read.p99")),
-                Texts.millis(Findings.number(judged, "latency.write.p99")),
+                Findings.latency(judged, "latency.read.p50"),
+                Findings.latency(judged, "latency.read.p99"),
+                Findings.latency(judged, "latency.write.p99"),
                 Texts.percent(Findings.number(judged, "availability")),
                 wait(Findings.number(judged, "unavailable-for")),
                 Texts.number(Findings.number(judged, "elections")),

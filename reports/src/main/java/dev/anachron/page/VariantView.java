@@ -26,6 +26,8 @@ import dev.anachron.player.Recording;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.LoadNotices;
+import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Odds.Turn;
 import dev.anachron.report.Placement;
 import dev.anachron.report.Steps;
@@ -359,6 +361,10 @@ public record VariantView(
         }
         WriteOutage.longest(judged.dossier())
                 .ifPresent(outage -> story.add(Texts.sentence(outage.text())));
+        LoadSummary.load(judged)
+                .ifPresent(load -> story.add(
+                        "Requests: " + LoadSummary.requests(judged) + ". " + Texts.sentence(load)));
+        LoadNotices.of(judged).forEach(notice -> story.add(Texts.sentence(notice.text())));
         return story;
     }
 

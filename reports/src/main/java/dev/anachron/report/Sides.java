@@ -7,7 +7,6 @@ import dev.anachron.check.measure.AvailableShare;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.engine.Run.Gripped;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -110,7 +109,7 @@ public record Sides(long atNanos, long untilNanos, List<Side> sides) {
         List<Side> sides = new ArrayList<>();
         for (List<NodeId> group : groups.size() > 1 ? groups : List.<List<NodeId>>of()) {
             List<Operation> sent = judged.run().history().operations().stream()
-                    .filter(one -> group.contains(one.client()))
+                    .filter(one -> group.contains(one.client().owner()))
                     .filter(one -> one.returnedNanos() > fault.atNanos()
                             && one.invokedNanos() < untilNanos)
                     .toList();
@@ -148,8 +147,11 @@ public record Sides(long atNanos, long untilNanos, List<Side> sides) {
 
     private static Side side(
             Judged judged, List<NodeId> nodes, List<Operation> sent, long from, long until) {
-        List<NodeId> clients =
-                sent.stream().map(Operation::client).distinct().sorted().toList();
+        List<NodeId> clients = sent.stream()
+                .map(one -> one.client().owner())
+                .distinct()
+                .sorted()
+                .toList();
 
         return new Side(
                 nodes.stream().map(NodeId::name).toList(),

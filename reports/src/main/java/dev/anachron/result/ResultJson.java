@@ -1,8 +1,14 @@
 package dev.anachron.result;
 
 import dev.anachron.base.Digits;
+import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.measure.StalePercentage;
+import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.WriteOutage;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
@@ -11,12 +17,12 @@ import dev.anachron.history.Outcome;
 import dev.anachron.page.Findings;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantHeadline;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.latency.Latencies;
 import dev.anachron.report.Blame;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.FaultEffects;
 import dev.anachron.report.Judged;
+import dev.anachron.report.LoadNotices;
+import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Missed;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
@@ -143,36 +149,57 @@ public final class ResultJson {
         if (judged.odds().known()) {
             node.set("odds", odds(judged.odds()));
         }
-        node.set("requests", requests(judged));
+        node.set("requests", requests(judged, ""));
         WriteOutage.longest(judged.dossier()).ifPresent(outage -> {
             JsonObject readOnly = node.putObject("readOnly");
             readOnly.put("client", outage.client().name());
             readOnly.put("fromMillis", Digits.millis(outage.time().fromNanos()));
             readOnly.put("untilMillis", Digits.millis(outage.time().toNanos()));
         });
+        JsonObject measures = node.putObject("measures");
+        judged.measures().stream()
+                .filter(one -> !Double.isNaN(one.value()))
+                .forEach(one ->
+                        measures.put(one.measure(), Digits.rounded(one.value(), SHARE_DECIMALS)));
+        JsonObject byClients = node.putObject("clients");
+        LoadSummary.names(judged).forEach(name -> byClients.set(name, clients(judged, name)));
+        JsonArray notices = node.putArray("notices");
+        LoadNotices.of(judged).forEach(notice -> notices.add(notice.text()));
+        return node;
+    }
+
+    private static JsonObject clients(Judged judged, String name) {
+        JsonObject node = new JsonObject();
+        node.set("requests", requests(judged, name));
+        for (ClientMeasure measure :
+                List.of(new StalePercentage(), new StalenessTime(Percentile.MAX))) {
+            node.put(
+                    measure.name(),
+                    Digits.rounded(measure.measure(judged.dossier(), name), SHARE_DECIMALS));
+        }
         return node;
     }
 
     /** The latencies as the charts show them, in which operations without an answer count. */
-    private static JsonObject requests(Judged judged) {
+    private static JsonObject requests(Judged judged, String clients) {
         JsonObject node = new JsonObject();
-        for (Latencies latencies : Latencies.of(judged)) {
+        for (RequestAccount latencies : RequestAccount.of(judged.dossier(), clients)) {
             JsonObject one = node.putObject(latencies.kind().key());
             one.put("answered", latencies.answered().size());
             one.put("timedOut", latencies.timedOut().size());
             one.put("abandoned", latencies.abandoned().size());
-            one.put("failed", latencies.failed().size());
-            one.put("neverSent", latencies.neverSent());
-            one.set("sent", percentiles(latencies.sent()));
-            one.set("due", percentiles(latencies.due()));
+            one.put("failed", latencies.refused().size());
+            one.put("neverSent", latencies.skipped());
+            one.set("sent", latencies.measured() ? percentiles(latencies.sent()) : JsonValue.NULL);
+            one.set("due", latencies.measured() ? percentiles(latencies.due()) : JsonValue.NULL);
+            one.put("pending", latencies.pending());
+            one.put("offered", latencies.offered());
         }
         return node;
     }
 
     private static JsonValue percentiles(Quantiles quantiles) {
-        if (quantiles.count() == 0) {
-            return JsonValue.NULL;
-        }
+
         JsonObject node = new JsonObject();
         node.set("p50", percentile(quantiles.median()));
         node.set("p99", percentile(quantiles.p99()));

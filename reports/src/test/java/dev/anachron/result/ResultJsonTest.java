@@ -98,7 +98,14 @@ class ResultJsonTest {
                                 }
                               ],
                               "vacuousBecause" : [ ],
-                              "requests" : {…}
+                              "requests" : {…},
+                              "measures" : {
+                                "latency.read.p50" : 1.9,
+                                "stale-reads" : 37,
+                                "availability" : 1
+                              },
+                              "clients" : { },
+                              "notices" : [ ]
                             }
                           ]
                         }

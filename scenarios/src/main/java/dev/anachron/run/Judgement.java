@@ -30,7 +30,6 @@ import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.trace.Storm;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -239,6 +238,7 @@ public final class Judgement {
         return Stream.of(
                         variant.expectations().stream().map(Expectation::subject),
                         variant.published().stream().map(Published::measure),
+                        Stream.of(variant.setup().measuring().about()),
                         variant.setup().probing().freshAtNanos().stream()
                                 .map(nanos -> new FreshReads(nanos).name()))
                 .flatMap(names -> names);

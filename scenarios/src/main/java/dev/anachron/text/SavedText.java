@@ -23,13 +23,19 @@ public final class SavedText {
      * @param expected the expected content, for messages
      */
     public static String read(String path, String expected) throws UnreadableFileException {
+        return read(path, expected, LARGEST_BYTES);
+    }
+
+    /** As {@link #read(String, String)}, with another limit. */
+    public static String read(String path, String expected, int largestBytes)
+            throws UnreadableFileException {
         try {
             Path file = Path.of(path);
             if (Files.isDirectory(file)) {
                 throw new UnreadableFileException(path + " is a folder; expected " + expected);
             }
             try (InputStream in = Files.newInputStream(file)) {
-                return read(path, in, expected);
+                return read(path, in, expected, largestBytes);
             }
         } catch (InvalidPathException e) {
             throw new UnreadableFileException("'" + path + "' is not a path");
@@ -70,10 +76,15 @@ public final class SavedText {
     /** As {@link #read(String, String)}, from a stream such as standard input. */
     public static String read(String name, InputStream in, String expected)
             throws IOException, UnreadableFileException {
-        byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
-        if (bytes.length > LARGEST_BYTES) {
+        return read(name, in, expected, LARGEST_BYTES);
+    }
+
+    private static String read(String name, InputStream in, String expected, int largestBytes)
+            throws IOException, UnreadableFileException {
+        byte[] bytes = in.readNBytes(largestBytes + 1);
+        if (bytes.length > largestBytes) {
             throw new UnreadableFileException(
-                    name + " is larger than " + LARGEST_BYTES + " bytes; expected " + expected);
+                    name + " is larger than " + largestBytes + " bytes; expected " + expected);
         }
         try {
             Characters characters = new Characters(new ByteArrayInputStream(bytes));

@@ -7,7 +7,6 @@ import dev.anachron.base.Statement;
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,10 +34,12 @@ final class AvailabilityJudge implements Judge {
         List<Long> down = timesWithoutNode(result);
         List<Long> waits = result.operations().stream()
                 .filter(one -> showsOutage(one, endNanos))
-                .map(one -> waitNanos(one, endNanos))
+                .map(one -> waitNanos(one, Math.min(endNanos, nextCallNanos(one, result))))
                 .toList();
-        long clients =
-                result.operations().stream().map(Operation::client).distinct().count();
+        long clients = result.operations().stream()
+                .map(one -> one.client().owner())
+                .distinct()
+                .count();
         String said = availability + " and " + longestMillis + " ms";
         if (!(availability <= 1 - sum(down) / endNanos + ROUNDING)) {
             findings.defect(
@@ -104,7 +105,7 @@ final class AvailabilityJudge implements Judge {
         for (Operation one : result.operations()) {
             List<Operation> failures = series.computeIfAbsent(
                     List.of(
-                            one.client(),
+                            one.client().owner(),
                             result.setup().cluster().shards().of(one.command().key())),
                     unused -> new ArrayList<>());
             if (one.ok()
@@ -116,11 +117,23 @@ final class AvailabilityJudge implements Judge {
             }
             if (!one.ok() && one.returnedNanos() != SimTime.NEVER) {
                 failures.add(one);
-                longest =
-                        Math.max(longest, one.returnedNanos() - failures.get(0).invokedNanos());
+                longest = Math.max(
+                        longest,
+                        Math.min(one.returnedNanos(), nextCallNanos(one, result))
+                                - failures.get(0).invokedNanos());
             }
         }
         return longest;
+    }
+
+    /** Only an open client calls again while it waits, and the new request then shows whether it is served. */
+    private static long nextCallNanos(Operation one, Result result) {
+        return result.operations().stream()
+                .skip(one.id() + 1L)
+                .filter(next -> next.client().owner().equals(one.client().owner()))
+                .mapToLong(Operation::invokedNanos)
+                .findFirst()
+                .orElse(SimTime.NEVER);
     }
 
     private static long waitNanos(Operation one, long endNanos) {

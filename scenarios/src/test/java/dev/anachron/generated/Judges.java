@@ -10,7 +10,6 @@ import dev.anachron.load.Loaded;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario.Variant;
-
 import java.util.Arrays;
 import java.util.List;
 
@@ -26,6 +25,8 @@ final class Judges {
             new BruteForceJudge(),
             new FinalReadsJudge(),
             new NumbersJudge(),
+            new AccountJudge(),
+            new FlushJudge(),
             new StalenessJudge(),
             new AvailabilityJudge(),
             new ContradictionsJudge(),

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,10 +97,7 @@ class MeasuredFilesTest {
         assertThat(problems("{ empirical: empty.csv }"))
                 .contains(
                         "F/mine.yaml:7:34: F/empty.csv has no values; expected one duration per line");
-        Files.writeString(
-                folder.resolve("long.csv"),
-                IntStream.range(0, 10_001).mapToObj(i -> "1ms\n").collect(Collectors.joining()));
-        assertThat(problems("{ empirical: long.csv }"))
+        assertThat(problems("{ empirical: [" + "1ms, ".repeat(10_001) + "] }"))
                 .containsExactly("F/mine.yaml:7:34: 10001 measured values; expected 1 to 10000");
     }
 
@@ -141,7 +136,7 @@ class MeasuredFilesTest {
         Loaded loaded = load("{ empirical: rtt.csv }");
         assertThat(latency(loaded)).isEqualTo(latency(load("{ empirical: [" + values + "] }")));
         if (notice == null) {
-            assertThat(loaded.notices()).isEmpty();
+            assertThat(loaded.notices()).noneMatch(one -> one.toString().contains("rtt.csv"));
         } else {
             assertThat(loaded.notices()).singleElement().asString().contains(notice);
         }

@@ -69,6 +69,8 @@ class ParametersTest {
         assertThat(loaded.resolvedYaml())
                 .contains("links: { slow: {} }", "size: { small: {} }", "latency: 90ms")
                 .doesNotContain("fast", "large");
-        assertThat(Fakes.load(loaded.resolvedYaml())).isEqualTo(loaded);
+        assertThat(Fakes.load(loaded.resolvedYaml()).scenario()).isEqualTo(loaded.scenario());
+        assertThat(Fakes.load(loaded.resolvedYaml()).resolvedYaml())
+                .isEqualTo(loaded.resolvedYaml());
     }
 }

@@ -53,7 +53,8 @@ class SavedTextTest {
 
     @Test
     void aCsvFileHasLimits() throws Exception {
-        assertRefusedCsv("1ms\n".repeat(100_001), "rtt.csv:100001:1: the file has too many lines");
+        assertRefusedCsv(
+                "1ms\n".repeat(2_000_001), "rtt.csv:2000001:1: the file has too many lines");
         assertRefusedCsv("1".repeat(10_001), "rtt.csv:1:10001: the line is too long");
         assertRefusedCsv("\"" + "1".repeat(9_000) + "ms\"", "rtt.csv:1:2: ");
         assertRefusedCsv("rtt (ms)\n1e999999999\n1.2.3e5\n", "rtt.csv:");

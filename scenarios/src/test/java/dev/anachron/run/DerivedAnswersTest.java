@@ -36,7 +36,7 @@ class DerivedAnswersTest {
             deadlock    | expect={}                      | .*abort.*, because .*wait.*
             geo-ryw     |                                | mia .*, because .*au.*400 ms.*
             skewed-lww  |                                | With n1's clock 500 ms ahead, .*, because .*clock.* With exact clocks, no read .*
-            slow-tail   |                                | With R=1 and W=3, .*, because .*n3.*94.7 ms, against 18.7 ms with R=2 and W=2.
+            slow-tail   |                                | With R=1 and W=3, .*, because .*n3.*94.7 ms .clients skipped 57 of 153 writes., against 18.7 ms with R=2 and W=2.
             two-of-five |                                | .*no answer for 3.2.*, because .*majority.*
             two-of-five | expect={}                      | .*no answer for 3.2.*, because .*majority.*
             two-of-five | expect={ linearizable: holds } | The store answered like a single copy, despite .*no answer for 3.2.*

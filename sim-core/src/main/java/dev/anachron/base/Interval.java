@@ -13,6 +13,17 @@ public record Interval(long fromNanos, long toNanos) {
         return toNanos - fromNanos;
     }
 
+    /** Whether a moment is in it; its end is not. */
+    public boolean contains(long nanos) {
+        return fromNanos <= nanos && nanos < toNanos;
+    }
+
+    /** Its part within another one, which may have no length. */
+    public Interval within(Interval other) {
+        long from = Math.max(fromNanos, other.fromNanos);
+        return new Interval(from, Math.max(from, Math.min(toNanos, other.toNanos)));
+    }
+
     /** How much of it lies between two moments. */
     public long overlapNanos(long sinceNanos, long untilNanos) {
         return Math.max(0, Math.min(toNanos, untilNanos) - Math.max(fromNanos, sinceNanos));

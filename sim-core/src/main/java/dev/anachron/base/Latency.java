@@ -1,5 +1,6 @@
 package dev.anachron.base;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,6 +14,17 @@ public record Latency(Distribution nanos, String text) {
     /** A sample in whole nanoseconds, from 0 to {@link SimTime#NEVER}. */
     public long sampleNanos(RandomStream random) {
         return nanos.sampleWhole(random);
+    }
+
+    /** Roughly its median, from fixed draws that belong to no run. */
+    public long typicalNanos() {
+        RandomStream random = RandomStream.root(0);
+        long[] samples = new long[nanos instanceof Distribution.Constant ? 1 : 101];
+        for (int i = 0; i < samples.length; i++) {
+            samples[i] = sampleNanos(random);
+        }
+        Arrays.sort(samples);
+        return samples[samples.length / 2];
     }
 
     /** A constant: exact up to 104 days, and beyond that to the 53 bits of a {@code double}. */

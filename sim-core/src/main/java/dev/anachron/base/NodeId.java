@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The name of a party on the network: a node of the cluster or a client. */
 public final class NodeId implements Comparable<NodeId> {
+    private static final char CONNECTION = '~';
+
     private final String name;
     /** Cached, since it is needed for every message. */
     private final int hash;
@@ -24,6 +26,17 @@ public final class NodeId implements Comparable<NodeId> {
 
     public String name() {
         return name;
+    }
+
+    /** A further connection of this client: {@code c~2}. */
+    public NodeId connection(int number) {
+        return new NodeId(name + CONNECTION + number);
+    }
+
+    /** The client whose connection this is; any other party itself. */
+    public NodeId owner() {
+        int mark = name.indexOf(CONNECTION);
+        return mark < 0 ? this : new NodeId(name.substring(0, mark));
     }
 
     @Override

@@ -1,10 +1,13 @@
 package dev.anachron.check;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +33,10 @@ public final class Dossier {
 
     private static final Question<ClusterTimeline> TIMELINE =
             run -> new ClusterTimeline(run.trace());
+
+    private static final Question<Map<NodeId, List<Operation>>> BY_CLIENT =
+            run -> run.history().byClient();
+    private static final Question<Long> END = Dossier::lastNanos;
 
     private final Shard shard;
     private final History history;
@@ -92,6 +99,33 @@ public final class Dossier {
     /** The operations on each object, in order of name. */
     public Collection<History> byObject() {
         return answer(BY_OBJECT);
+    }
+
+    /** The operations of each client, with those of its further connections. */
+    public Map<NodeId, List<Operation>> byClient() {
+        return answer(BY_CLIENT);
+    }
+
+    /** The end of the run: the last moment in its history and trace. */
+    public long endNanos() {
+        return answer(END);
+    }
+
+    private long lastNanos() {
+        long last = trace.endNanos();
+        for (Operation one : history.operations()) {
+            last = Math.max(
+                    last,
+                    one.returnedNanos() == SimTime.NEVER
+                            ? one.invokedNanos()
+                            : one.returnedNanos());
+        }
+        return Math.max(0, last);
+    }
+
+    /** The load of the run, and how it is to be measured. */
+    public LoadCounts load() {
+        return trace.aftermath().load();
     }
 
     /** The trace of the run. */

@@ -3,7 +3,6 @@ package dev.anachron.check;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.Waits;
-
 import java.util.List;
 import java.util.function.DoublePredicate;
 
@@ -28,12 +27,13 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
         if (kept.test(number)) {
             return Verdict.valid("It is within the limit.");
         }
+        Measure whole = measure instanceof SelectedMeasure selected ? selected.whole() : measure;
         List<Evidence> evidence = measure instanceof CountedErrors errors
                 ? errors.example(run)
-                : measure instanceof StalenessTime staleness
-                        ? staleness.example(run)
+                : whole instanceof StalenessTime staleness
+                        ? staleness.example(run, SelectedMeasure.clientsOf(measure.name()))
                         : Waits.evidence(measure.name(), run);
-        String clause = MeasureSentences.clause(measure.name(), number, measure.unit());
+        String clause = MeasureSentences.clause(measure.name(), number, measure.unit(), run);
         String reason = Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
         return Verdict.invalid(
                 reason,

@@ -2,7 +2,8 @@ package dev.anachron.check;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
-
+import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.measure.ShownLatency;
 import java.util.Optional;
 
 /** The value of a measure as a clause: {@code 3 reads returned an old value}. */
@@ -11,12 +12,44 @@ public final class MeasureSentences {
     private MeasureSentences() {}
 
     /** The clause for a value in the measure's own unit. It never begins with a name. */
-    public static String clause(String measure, double value, String unit) {
+    public static String clause(String measure, double value, String unit, Dossier run) {
+        return ShownLatency.of(measure, run)
+                        .map(MeasureSentences::latency)
+                        .orElseGet(() -> clause(SelectedMeasure.wholeOf(measure), value, unit))
+                + SelectedMeasure.suffix(measure);
+    }
+
+    private static String latency(ShownLatency shown) {
+        String noun = shown.account().kind().noun();
+        Percentile percentile = shown.measure().percentile();
+        if (percentile == null) {
+            return took(
+                    shown.account().losses().isPresent() ? "answered " + noun : noun,
+                    "mean",
+                    amount(shown));
+        }
+        return shown.value().over()
+                ? "the " + shown.statistic() + " of " + noun + "s was " + amount(shown)
+                : took(noun, percentile.text(), amount(shown));
+    }
+
+    /** {@code 5.7 ms}, or {@code over 1 s}. */
+    public static String amount(ShownLatency shown) {
+        return shown.value().over()
+                ? shown.value().text()
+                : amount("", shown.value().millis(), "ms");
+    }
+
+    private static String clause(String measure, double value, String unit) {
         String amount = amount(measure, value, unit);
         String[] parts = measure.split("\\.", -1);
         String statistic = parts[parts.length - 1];
-        if (parts[0].equals("latency") && parts.length == 3) {
-            return took(parts[1], statistic, amount);
+        if (parts[0].equals("utilisation")) {
+            return "the busiest " + statistic + " worked " + amount + " of the time";
+        } else if (parts[0].equals("requests")) {
+            return some((long) value, "request")
+                    + (value > 1 ? " were " : " was ")
+                    + statistic.replace('-', ' ');
         } else if (parts[0].equals("election-time")) {
             return took("election", statistic, amount);
         } else if (parts[0].equals("fresh-after") && parts.length > 1) {
@@ -34,6 +67,10 @@ public final class MeasureSentences {
             case "unavailable-for" ->
                 value == 0 ? "no client waited in vain" : "a client got no answer for " + amount;
             case "availability" -> "clients were served " + amount + " of the time";
+            case "throughput" -> "operations succeeded at a rate of " + amount;
+            case "queue-growth" ->
+                value == 0 ? "no queue kept growing" : "the queues kept growing, by " + amount;
+            case "stale-share" -> amount + " of reads returned an old value";
             case "converged-after" -> "recovery from the last fault took " + amount;
             case "behind-for" -> "a node stayed behind for " + amount;
             case "messages-per-operation" -> "an operation cost " + amount + " messages on average";
@@ -62,6 +99,8 @@ public final class MeasureSentences {
         return switch (unit) {
             case "ms" ->
                 value >= 999.5 ? Digits.fixed(value / 1000, 1) + " s" : Digits.brief(value) + " ms";
+            case "/s" ->
+                (value < 100 ? Digits.brief(value) : Digits.grouped(Math.round(value))) + "/s";
             case "%" -> Digits.percent(value, 1) + " %";
             default -> (Digits.text(value, value < 1 ? 3 : 1) + " " + unit).strip();
         };

@@ -23,22 +23,29 @@ import dev.anachron.check.measure.MostSiblings;
 import dev.anachron.check.measure.OkFraction;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.ProbeLatency;
+import dev.anachron.check.measure.QueueGrowth;
 import dev.anachron.check.measure.RefusedWrites;
+import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.ServerMessages;
 import dev.anachron.check.measure.StableLatency;
+import dev.anachron.check.measure.StalePercentage;
 import dev.anachron.check.measure.StaleReads;
 import dev.anachron.check.measure.StaleVersions;
 import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.SurplusAdditions;
+import dev.anachron.check.measure.Throughput;
 import dev.anachron.check.measure.UnavailableFor;
+import dev.anachron.check.measure.Utilisation;
 import dev.anachron.check.measure.Versions;
 import dev.anachron.check.measure.WakeUps;
 import dev.anachron.check.measure.WithinVersions;
 import dev.anachron.check.measure.WokenAtOnce;
-
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The catalogue of measures. */
@@ -49,6 +56,8 @@ public final class Measures {
                     FreshAfter.ALL,
                     FreshReads.ALL,
                     OperationLatency.ALL,
+                    OperationLatency.COMPLETE,
+                    RequestCount.ALL,
                     ProbeLatency.ALL,
                     StalenessTime.ALL,
                     WithinVersions.ALL,
@@ -69,16 +78,21 @@ public final class Measures {
                             new MessagesPerOperation(),
                             new MissingMoney(),
                             new MostSiblings(),
+                            new QueueGrowth(),
                             new RefusedWrites(),
                             new ReturnedItems(),
+                            new StalePercentage(),
                             new StaleReads(),
                             new StaleVersions(),
                             new SurplusAdditions(),
+                            new Throughput(),
                             new UnavailableFor(),
+                            new Utilisation(true),
+                            new Utilisation(false),
                             new Versions(),
                             new WakeUps(),
                             new WokenAtOnce()))
-            .flatMap(List::stream)
+            .<Measure>flatMap(List::stream)
             .sorted(Comparator.comparing(Measure::name))
             .toList();
 
@@ -88,6 +102,15 @@ public final class Measures {
                             new OkFraction(false), new OkFraction(true), new ServerMessages()),
                     StableLatency.ALL.stream())
             .toList();
+
+    private static final Map<String, ClientMeasure> OF_CLIENTS = Stream.concat(
+                    ALL.stream(), OperationLatency.EVERY.stream())
+            .filter(ClientMeasure.class::isInstance)
+            .collect(Collectors.toMap(
+                    Measure::name,
+                    ClientMeasure.class::cast,
+                    (first, same) -> first,
+                    TreeMap::new));
 
     /** These, and what the names ask for beyond them, for example {@code fresh-at.25ms}. */
     public static List<Measure> with(List<Measure> known, Stream<String> names) {
@@ -101,9 +124,19 @@ public final class Measures {
                         ? Stream.of(new BehindFor())
                         : OF_MAELSTROM.stream().anyMatch(one -> one.name().equals(name))
                                 ? OF_MAELSTROM.stream()
-                                : FreshReads.named(name).stream())
+                                : Stream.concat(FreshReads.named(name).stream(), ofClients(name)))
                 .distinct()
-                .filter(measure -> !known.contains(measure));
+                .filter(measure ->
+                        known.stream().noneMatch(one -> one.name().equals(measure.name())));
+    }
+
+    /** A further percentile, or a measure for some clients. */
+    private static Stream<Measure> ofClients(String name) {
+        ClientMeasure whole = OF_CLIENTS.get(SelectedMeasure.wholeOf(name));
+        String clients = SelectedMeasure.clientsOf(name);
+        return whole == null
+                ? Stream.empty()
+                : Stream.of(clients.isEmpty() ? whole : new SelectedMeasure(whole, clients));
     }
 
     private Measures() {}

@@ -43,6 +43,7 @@ public final class Client implements Node {
     /** The timers that clients set, with or without a session. */
     public static final List<Class<? extends Timer>> TIMERS = List.of(
             NextOperation.class,
+            Arrival.class,
             RetryDue.class,
             WorkDone.class,
             GiveUp.class,
@@ -56,6 +57,9 @@ public final class Client implements Node {
     private static final Timer GIVE_UP = new GiveUp();
     private static final Timer WORK_DONE = new WorkDone();
 
+    /** From this round trip on, jitter often takes an operation beyond the default retry. */
+    private static final long BETWEEN_REGIONS_NANOS = SimTime.millis(30);
+
     private final ClientSettings settings;
     private final @Nullable Workload workload;
     private final RandomStream workloadDraws;
@@ -68,6 +72,14 @@ public final class Client implements Node {
     private Hold hold = Hold.NONE;
     private long serial;
     private int process;
+
+    /** Null unless the client is open. */
+    private transient @Nullable ConnectionPool pool;
+
+    /** Where the connections of an open client were last answered; null for other clients. */
+    private transient @Nullable Sessions routes;
+
+    private transient boolean isFurtherConnection;
     /** Whether the final reads have begun. */
     private boolean ending;
 
@@ -75,44 +87,19 @@ public final class Client implements Node {
     /** The next step after the current work; null if there is none. */
     private @Nullable LongFunction<Step> afterWork;
 
-    /** The operation under way. */
-    private static final class Waiting {
-        final int operation;
-        final Request request;
-        /** The session with the nodes that can answer it. */
-        final Session session;
-        /** Whether it is an operation of the workload, which may continue after its end. */
-        final boolean ofWorkload;
-
-        final Attempts attempts = new Attempts();
-        /** The answers so far; null if one answer is enough. */
-        final @Nullable Answers answers;
-
-        NodeId asked;
-        /** The number of answers from replicas that were behind. */
-        long behind;
-
-        Waiting(
-                int operation,
-                Request request,
-                Session session,
-                int answersNeeded,
-                NodeId asked,
-                boolean ofWorkload) {
-            this.answers = answersNeeded > 1 ? new Answers(answersNeeded) : null;
-            this.operation = operation;
-            this.request = request;
-            this.session = session;
-            this.asked = asked;
-            this.ofWorkload = ofWorkload;
-        }
-    }
-
     /** The next operation of the workload is due. */
     record NextOperation() implements Timer {
         @Override
         public void describe(Description to) {
             to.word("NextOperation");
+        }
+    }
+
+    /** A further connection gets an operation; the engine sets this timer. */
+    public record Arrival(Command command) implements Timer {
+        @Override
+        public void describe(Description to) {
+            to.word("Arrival").value(command);
         }
     }
 
@@ -178,9 +165,32 @@ public final class Client implements Node {
         this.process = context.number();
     }
 
+    /** A client that sends at its rate whether or not answers come. */
+    public static Client open(
+            ClientSettings settings,
+            @Nullable Workload workload,
+            ClientContext context,
+            ConnectionPool pool) {
+        Client client = new Client(settings, workload, context);
+        client.pool = pool;
+        client.routes = new Sessions(context.shards(), context.clock());
+        return client;
+    }
+
+    /** A further connection of this open client. It has a session of its own, but shares what is known of leaders. */
+    public Client connection(NodeId id) {
+        Client further = open(settings.named(id), workload, context, Objects.requireNonNull(pool));
+        further.isFurtherConnection = true;
+        further.routes = routes;
+        further.process = pool.nextProcess();
+        return further;
+    }
+
     @Override
     public void start(Outbox out) {
-        scheduleNext(out);
+        if (!isFurtherConnection) {
+            scheduleNext(out);
+        }
     }
 
     // Messages
@@ -233,6 +243,20 @@ public final class Client implements Node {
                 // once would only add load to a cluster without a leader.
                 askAnother(current, chooseNext(current), out);
             }
+        } else if (response instanceof Response.Redirect && isDistant()) {
+            followLateRedirect(current, out);
+        }
+    }
+
+    /** A redirect from afar comes after the next retry, and still names the node to ask. */
+    private void followLateRedirect(Waiting current, Outbox out) {
+        NodeId leader = current.session.leader();
+        if (leader != null
+                && current.answers == null
+                && !current.tried.contains(leader)
+                && policyFor(current.request.command(), current.session)
+                        .equals(ReadPolicies.LEADER)) {
+            askAnother(current, chooseNext(current), out);
         }
     }
 
@@ -244,6 +268,9 @@ public final class Client implements Node {
         current.session.knows(command.key(), done.context());
         if (command.readsOnly()) {
             current.session.read(done.position());
+            if (current.answers == null && isDistant()) {
+                current.stayWith(from, done);
+            }
         } else {
             current.session.wrote(done.version());
             ownView.wrote(command, done.version(), context.clock().nowNanos());
@@ -253,6 +280,12 @@ public final class Client implements Node {
             Service service = context.service(command.key());
             current.session.leaderIs(service.leaders().in(done.position().epoch()));
         }
+    }
+
+    /** Whether distance alone can make an answer later than the next retry. Nearby, a late one is a sign of trouble. */
+    private boolean isDistant() {
+        return context.roundTripNanos()
+                >= Math.min(BETWEEN_REGIONS_NANOS, settings.retryNanos() / 2);
     }
 
     /** Asks another node at once. If all nodes are behind, it waits for the retry timer. */
@@ -286,6 +319,8 @@ public final class Client implements Node {
     public void onTimer(Timer timer, Outbox out) {
         if (timer instanceof NextOperation) {
             onNextOperation(out);
+        } else if (timer instanceof Arrival arrival) {
+            follow(new Step.Ask(arrival.command()), out);
         } else if (timer instanceof RetryDue) {
             onRetryDue(out);
         } else if (timer instanceof GiveUp) {
@@ -307,17 +342,19 @@ public final class Client implements Node {
             return;
         }
         // Drawn even if the client is busy, so that the workload does not depend on the answers.
-        boolean open = settings.pace() instanceof Pace.Rate;
+        boolean atRate = settings.pace() instanceof Pace.Rate;
         if (workload != null) {
             Command command = workload.next(workloadDraws);
-            if (open && !settings.insistence().waits()) {
+            if (atRate && !settings.insistence().waits()) {
                 onGiveUp(out);
             }
             if (isIdle()) {
                 invoke(command, settings.levels().of(command), true, null, out);
+            } else if (atRate && (pool == null || !pool.send(command))) {
+                context.log().skipped(settings.id(), command);
             }
         }
-        if (open) {
+        if (atRate) {
             scheduleNext(out);
         }
     }
@@ -327,6 +364,7 @@ public final class Client implements Node {
         if (current == null) {
             return;
         }
+        current.doubted = current.doubted != null ? current.doubted : current.session.leader();
         current.session.leaderIs(null); // the known leader does not answer
         if (current.answers == null) {
             attempt(current, chooseNext(current), out);
@@ -391,6 +429,9 @@ public final class Client implements Node {
             Outbox out) {
         serial++;
         Session session = sessions.of(command.key());
+        if (routes != null) {
+            session.routeLike(routes.of(command.key()));
+        }
         Version atLeast = atLeast(command, level, session);
         Request request = new Request(
                 settings.id(), serial, 1, command, level, atLeast, session.known(command), null);
@@ -480,8 +521,7 @@ public final class Client implements Node {
     }
 
     private void attempt(Waiting current, NodeId node, Outbox out) {
-        current.asked = node;
-        current.session.asked(node);
+        current.asks(node);
         attempt(current, List.of(node), out);
     }
 
@@ -511,6 +551,9 @@ public final class Client implements Node {
             return;
         }
         waiting = null;
+        if (routes != null && outcome == Outcome.OK) {
+            routes.of(current.request.command().key()).routeLike(current.session);
+        }
         if (outcome == Outcome.FAIL && !current.request.command().readsOnly()) {
             ownView.failed(current.request.command());
         }
@@ -518,7 +561,7 @@ public final class Client implements Node {
         out.cancelTimer(RETRY_DUE);
         out.cancelTimer(GIVE_UP);
         if (outcome == Outcome.INFO) {
-            process += context.clients();
+            process = pool == null ? process + context.clients() : pool.nextProcess();
         }
         if (ending && done != null && current.request.command() instanceof LogRequest.Poll poll) {
             LogRequest.Poll rest = poll.after(done.value());
@@ -552,6 +595,8 @@ public final class Client implements Node {
         ScriptStep scripted = script.poll();
         if (scripted != null) {
             invoke(scripted, out);
+        } else if (isFurtherConnection) {
+            Objects.requireNonNull(pool).release(settings.id());
         } else if (settings.pace() instanceof Pace.Think) {
             scheduleNext(out);
         }

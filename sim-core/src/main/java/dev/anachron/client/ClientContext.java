@@ -6,7 +6,6 @@ import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.Service;
-
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -22,6 +21,7 @@ import java.util.function.Predicate;
  * @param reach the nodes of each shard that it can reach
  * @param services how clients use each shard
  * @param exists whether the run has a node or client of this name
+ * @param roundTripNanos the typical round trip of the slowest link
  */
 public record ClientContext(
         RandomStream random,
@@ -32,7 +32,8 @@ public record ClientContext(
         Shards shards,
         Reach reach,
         Function<Shard, Service> services,
-        Predicate<NodeId> exists) {
+        Predicate<NodeId> exists,
+        long roundTripNanos) {
     /** The interface of the nodes that keep an object. */
     Service service(String key) {
         return services.apply(shards.of(key));

@@ -4,7 +4,6 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.ConsistencyLevel;
-
 import java.util.List;
 
 /**
@@ -121,8 +120,8 @@ public record ClientSettings(
     /** When a client issues the next operation. */
     public sealed interface Pace {
         /**
-         * Open: at random instants with this average number per second. An instant at which the
-         * client still waits for an answer has no effect.
+         * At random instants with this average number per second. The client skips an instant at which it still waits
+         * for an answer.
          */
         record Rate(double perSecond) implements Pace {}
 

@@ -7,8 +7,14 @@ import dev.anachron.base.RandomStream;
  *
  * @param waits whether it waits until an operation has ended before it begins the next one
  * @param backoffNanos how long it pauses at most before it repeats a request; 0 for no pause
+ * @param open whether it sends over a further connection while it waits
  */
-public record Insistence(boolean waits, long backoffNanos) {
+public record Insistence(boolean waits, long backoffNanos, boolean open) {
+
+    /** Of a client with one connection. */
+    public Insistence(boolean waits, long backoffNanos) {
+        this(waits, backoffNanos, false);
+    }
     /** It waits for an answer, and repeats a request without a pause. */
     public static final Insistence USUAL = new Insistence(true, 0);
 

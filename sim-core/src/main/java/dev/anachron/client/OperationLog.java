@@ -4,7 +4,6 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Response;
-
 import org.jspecify.annotations.Nullable;
 
 /** Records the operations of clients; the engine adds the true time. */
@@ -26,4 +25,7 @@ public interface OperationLog {
     default boolean hasOpenCopy(NodeId client, long serial) {
         return false;
     }
+
+    /** Records a request that was due while its client was busy. */
+    default void skipped(NodeId client, Command command) {}
 }

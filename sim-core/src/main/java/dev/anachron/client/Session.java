@@ -75,6 +75,12 @@ public final class Session {
         return reachable.get((reachable.indexOf(node) + 1) % reachable.size());
     }
 
+    /** Takes over what another connection knows of the node to ask. */
+    void routeLike(Session other) {
+        leader = other.leader;
+        lastAsked = other.lastAsked;
+    }
+
     void asked(NodeId node) {
         lastAsked = node;
     }

@@ -19,6 +19,10 @@ final class Backlog {
     private int first;
     private int size;
 
+    int size() {
+        return size;
+    }
+
     boolean isEmpty() {
         return size == 0;
     }

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Effects implements Outbox, Journal, RuleLog {
     static final long CANCEL = -1;
 
+    /** Takes the place of a message that has become part of a later one. */
+    static final Message COMBINED = to -> to.word("combined");
+
     /**
      * The lists of one handler. All processes of a run use the same ones in turn: with many processes,
      * lists of their own would no longer fit the processor's caches.
@@ -129,6 +132,21 @@ final class Effects implements Outbox, Journal, RuleLog {
     /** Whether the handler did anything beside setting timers. */
     boolean isSeen() {
         return saveCount + messageCount + factCount > 0;
+    }
+
+    /** Moves the effects into an object of their own, so that the next handler can run before they are applied. */
+    Effects detached() {
+        Effects held = new Effects(pool, process);
+        held.lists = lists;
+        held.cause = cause;
+        held.steps = steps;
+        held.saveCount = saveCount;
+        held.messageCount = messageCount;
+        held.timerCount = timerCount;
+        held.factCount = factCount;
+        lists = Lists.NONE;
+        clear();
+        return held;
     }
 
     void clear() {

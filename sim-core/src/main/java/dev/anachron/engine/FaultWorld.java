@@ -377,7 +377,7 @@ final class FaultWorld implements World {
 
     @Override
     public void timeout(NodeId party, String timer) {
-        if (kernel.process(party).timeout(timer)) {
+        if (kernel.process(party).schedule.timeout(timer)) {
             count("timersFired");
         }
     }

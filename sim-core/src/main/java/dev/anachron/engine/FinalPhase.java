@@ -9,7 +9,6 @@ import dev.anachron.client.Client;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +59,7 @@ final class FinalPhase {
                 if (shards.routers().contains(node)
                         || shards.of(command.key()).nodes().contains(node)) {
                     kernel.process(reader)
+                            .schedule
                             .arm(new Client.FinalRead(number++, command, node), kernel.nowNanos());
                 }
             }

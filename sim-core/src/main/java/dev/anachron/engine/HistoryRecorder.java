@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class HistoryRecorder implements OperationLog {
     private final EventLoop loop;
     private final Recorder recorder;
+    private final LoadMeter load;
     private final List<Operation> operations = new ArrayList<>();
 
     final RequestCopies copies = new RequestCopies();
 
-    HistoryRecorder(EventLoop loop, Recorder recorder) {
+    HistoryRecorder(EventLoop loop, Recorder recorder, LoadMeter load) {
+        this.load = load;
         this.loop = loop;
         this.recorder = recorder;
     }
@@ -73,6 +75,11 @@ final class HistoryRecorder implements OperationLog {
     @Override
     public boolean hasOpenCopy(NodeId client, long serial) {
         return copies.isOpen(client, serial);
+    }
+
+    @Override
+    public void skipped(NodeId client, Command command) {
+        load.skipped(client, command);
     }
 
     /** The commands so far. */

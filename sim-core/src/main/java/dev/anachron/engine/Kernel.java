@@ -19,6 +19,7 @@ import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.scenario.Setup.Version;
 import dev.anachron.scenario.Setup.Work;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
@@ -69,8 +70,9 @@ final class Kernel implements FaultCounters {
     private final HistoryRecorder history;
     private final Network network;
     private final StormDetector storms;
+    final LoadMeter load;
     private final Effects.Pool lists = new Effects.Pool();
-    /** All processes on the network: nodes, then clients. */
+    /** All processes on the network: nodes, clients, then further connections of clients. */
     private final List<SimProcess> parties = new ArrayList<>();
 
     private final Map<NodeId, SimProcess> byName = new LinkedHashMap<>();
@@ -111,7 +113,8 @@ final class Kernel implements FaultCounters {
         this.recorder = recorder;
         this.random = RandomStream.root(seed);
         this.loop = new EventLoop(setup.durationNanos());
-        this.history = new HistoryRecorder(loop, recorder);
+        this.load = new LoadMeter(setup, loop);
+        this.history = new HistoryRecorder(loop, recorder, load);
         this.network = new Network(setup.network().topology(), random.child("link"));
         Setup.Cluster cluster = setup.cluster();
         this.protocol = cluster.protocol();
@@ -159,7 +162,7 @@ final class Kernel implements FaultCounters {
 
     /** The run up to now, after which nothing more may happen. */
     Run finish(Function<String, Trace> trace) {
-        parties.forEach(SimProcess::countTimersPending);
+        parties.forEach(process -> process.schedule.countTimersPending());
         SortedMap<String, Long> draws = new TreeMap<>();
         if (!isSearched()) {
             random.drawsInto(draws);
@@ -188,7 +191,8 @@ final class Kernel implements FaultCounters {
                 protocol.localMessages(),
                 loop.nowNanos(),
                 storms.storm(),
-                steps == null ? CheckedSteps.NONE : steps.result());
+                steps == null ? CheckedSteps.NONE : steps.result(),
+                load.counts());
         Trace ended = run.trace().with(aftermath);
         return run.with(
                 causes == null
@@ -261,7 +265,7 @@ final class Kernel implements FaultCounters {
             Client.ScriptStep due =
                     new Client.ScriptStep(i, step.command(), step.level(), step.asks());
             recorder.causedBy(TraceEvent.NO_INPUT);
-            process(step.client()).arm(due, step.atNanos());
+            process(step.client()).schedule.arm(due, step.atNanos());
         }
         if (setup.endsWithReads()) {
             new FinalPhase(this, history).plan();
@@ -304,9 +308,11 @@ final class Kernel implements FaultCounters {
         RandomStream disk = random.child("disk").child(id.name());
         // What is constant draws nothing, and needs no stream that would be in the hash.
         RandomStream handler = work.varies() ? random.child("handler").child(id.name()) : disk;
-        WorkTime workTime = new WorkTime(work, handler, disk, this);
-        SimProcess process =
-                new SimProcess(id, parties.size(), new SimClock(error, loop, this), workTime, this);
+        return add(id, new SimClock(error, loop, this), new WorkTime(work, handler, disk, this));
+    }
+
+    SimProcess add(NodeId id, SimClock clock, WorkTime workTime) {
+        SimProcess process = new SimProcess(id, parties.size(), clock, workTime, this);
         process.steps = steps == null ? null : steps.of(id);
         parties.add(process);
         byName.put(id, process);
@@ -372,11 +378,14 @@ final class Kernel implements FaultCounters {
                 cluster.shards(),
                 reach(settings),
                 shard -> Objects.requireNonNull(services.get(shard.name())),
-                byName::containsKey);
+                byName::containsKey,
+                load.roundTripNanos);
         process.start(
                 workload instanceof Recipe recipe
                         ? new SessionClient(settings, recipe, context)
-                        : new Client(settings, workload, context));
+                        : settings.insistence().open()
+                                ? new Connections(this, settings, workload, context).first
+                                : new Client(settings, workload, context));
     }
 
     private Reach reach(ClientSettings settings) {
@@ -424,6 +433,7 @@ final class Kernel implements FaultCounters {
     Node create(SimProcess process) {
         Setup.Cluster cluster = setup.cluster();
         Version version = installed.getOrDefault(process.id, cluster.version(process.id));
+        process.commitsInGroups = GroupCommit.isOn(version.protocol(), version.settings());
         List<NodeId> together = cluster.shards().of(process.id).nodes();
         NodeContext context = new NodeContext(
                 process.id,
@@ -561,8 +571,16 @@ final class Kernel implements FaultCounters {
         return process;
     }
 
+    int partyCount() {
+        return parties.size();
+    }
+
+    /** The nodes and clients of the scenario. */
     List<NodeId> parties() {
-        return parties.stream().map(party -> party.id).toList();
+        return parties.stream()
+                .limit((long) setup.cluster().nodes().size() + setup.clients().size())
+                .map(party -> party.id)
+                .toList();
     }
 
     void restart(SimProcess process, int fault) {

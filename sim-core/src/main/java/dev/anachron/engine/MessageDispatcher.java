@@ -36,6 +36,11 @@ final class MessageDispatcher implements Network.Carrier {
         final NodeId receiver;
         final Link link;
 
+        /** The latest batch that used it, and the latency of that batch. */
+        long batch;
+
+        long batchLatencyNanos;
+
         Route(SimProcess from, SimProcess to, Link link) {
             this.from = from;
             this.to = to;
@@ -67,6 +72,11 @@ final class MessageDispatcher implements Network.Carrier {
 
     private int routeCount;
 
+    /** The number of the batch that is being sent, from 1; 0 outside of one. */
+    private long batch;
+
+    private long batches;
+
     MessageDispatcher(SimProcess from, Kernel kernel) {
         this.from = from;
         this.kernel = kernel;
@@ -96,13 +106,31 @@ final class MessageDispatcher implements Network.Carrier {
         }
         copies.sent(receiver, message);
         kernel.storms().sent(from, route.to, message);
-        long latencyNanos = route.link.drawLatencyNanos(message);
+        long latencyNanos = latencyNanos(route, message);
         if (laterNanos > 0 || network.hasRules()) {
             Envelope envelope = new Envelope(id, from.id, receiver, message, now, 0);
             network.pass(new Flight(envelope, latencyNanos, laterNanos, laterNanos == 0), this);
         } else {
             deliver(route, message, id, route.link.arrivalNanos(now, latencyNanos));
         }
+    }
+
+    /** Messages that are sent meanwhile to the same receiver travel together. */
+    void inOneBatch(Runnable sends) {
+        batch = ++batches;
+        sends.run();
+        batch = 0;
+    }
+
+    private long latencyNanos(Route route, Message message) {
+        if (batch == 0 || route.link.hasLatenciesByType()) {
+            return route.link.drawLatencyNanos(message);
+        }
+        if (route.batch != batch) {
+            route.batch = batch;
+            route.batchLatencyNanos = route.link.drawLatencyNanos(message);
+        }
+        return route.batchLatencyNanos;
     }
 
     /** Tells each party that watches its connections, and has one to this process, that it is closed. */

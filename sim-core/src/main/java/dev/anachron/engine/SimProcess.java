@@ -20,9 +20,8 @@ import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +55,14 @@ final class SimProcess {
     /** The faults that will freeze it in the middle of its next handler. */
     ActiveFaults freezesWithin = ActiveFaults.NONE;
 
+    /** The further connections of an open client, which pause with it and share its clock. */
+    final List<SimProcess> connections = new ArrayList<>();
+
+    boolean commitsInGroups;
+
+    /** The handlers that wait for the next flush; null if there are none. */
+    private @Nullable CommitGroup group;
+
     private final Kernel kernel;
     private final EventLoop loop;
     private final Recorder recorder;
@@ -68,7 +75,7 @@ final class SimProcess {
     private final Backlog door = new Backlog();
     private final Backlog late = new Backlog();
     private final Timers timers = new Timers();
-    private long questions;
+    final TimerSchedule schedule;
     /** The number of clients' requests among the work that waits. */
     private int requestsWaiting;
 
@@ -82,20 +89,6 @@ final class SimProcess {
     private boolean starting;
     private final Job job;
 
-    /** The event of a timer. */
-    private final Event alarm = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            ring((Timers.Entry) Objects.requireNonNull(what), word);
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            Timer timer = ((Timers.Entry) Objects.requireNonNull(what)).timer;
-            return "the timer " + timer.text() + " of " + id;
-        }
-    };
-
     SimProcess(NodeId id, int index, SimClock clock, WorkTime workTime, Kernel kernel) {
         this.id = id;
         this.index = index;
@@ -107,6 +100,7 @@ final class SimProcess {
         this.loop = kernel.loop();
         this.recorder = kernel.recorder();
         this.charges = kernel;
+        this.schedule = new TimerSchedule(this, timers, kernel);
         this.post = new MessageDispatcher(this, kernel);
         this.sender = new Sender(post, kernel);
         this.workTime = workTime;
@@ -198,6 +192,8 @@ final class SimProcess {
     void crash(int byFault) {
         node = null;
         writing = false;
+        group = null;
+        kernel.load.crashed(index);
         downBy = downBy.with(byFault);
         effects.clear();
         job.end();
@@ -223,6 +219,7 @@ final class SimProcess {
             job.freeze();
         }
         frozenBy = frozenBy.with(byFault);
+        connections.forEach(connection -> connection.pause(byFault));
     }
 
     void pauseWithinHandler(int byFault) {
@@ -236,6 +233,7 @@ final class SimProcess {
 
     /** Work that waited while the process was frozen joins the backlog: messages first, then late timers. */
     void resume(int byFault) {
+        connections.forEach(connection -> connection.resume(byFault));
         boolean froze = frozenBy.contains(byFault);
         freezesWithin = freezesWithin.without(byFault);
         frozenBy = frozenBy.without(byFault);
@@ -261,12 +259,8 @@ final class SimProcess {
     /** Timers that are set go by the monotonic clock, so they move with it. */
     void clockChanged() {
         recorder.clockChanged(loop.nowNanos(), this);
-        for (Timers.Entry timer : timers.armed()) {
-            if (!timer.waiting) {
-                timer.dueNanos = clock.trueAt(timer.localDueNanos);
-                ask(timer);
-            }
-        }
+        connections.forEach(SimProcess::clockChanged);
+        schedule.clockChanged();
     }
     // Messages
 
@@ -312,6 +306,7 @@ final class SimProcess {
             handleUrgent(() -> node().onMessage(from, message, urgent), message.text());
         } else if (job.isBusy()) {
             backlog.add(message, word, loop.nowNanos());
+            kernel.load.queued(index, backlog.size());
             requestsWaiting += message instanceof Request ? 1 : 0;
         } else {
             deliver(from, message, word, loop.nowNanos());
@@ -338,6 +333,8 @@ final class SimProcess {
                     id + " saves while it handles " + what + ", which does not wait for the disk");
         }
         apply(urgent);
+        kernel.changed(
+                this); // no step ends, since during a write the node's state is ahead of its facts
     }
 
     private void deliver(NodeId from, Message message, long word, long arrivedNanos) {
@@ -395,56 +392,11 @@ final class SimProcess {
 
     // Timers
 
-    /** Sets a timer for an instant of this process's own clock. */
-    void arm(Timer timer, long localDueNanos) {
-        Timers.Entry entry = timers.arm(timer, localDueNanos, clock.trueAt(localDueNanos));
-        entry.cause = recorder.cause();
-        entry.localSetNanos = clock.monotonicNanos();
-        entry.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, entry.dueNanos);
-        ask(entry);
-    }
-
     Timers.@Nullable Entry longestTimer() {
         return timers.longest();
     }
 
-    /** Lets the queue ask after the timer when it is due, unless it will ask before. */
-    private void ask(Timers.Entry entry) {
-        if (entry.dueNanos < entry.askedAtNanos) {
-            entry.askedAtNanos = entry.dueNanos;
-            entry.question = ++questions;
-            loop.at(entry.dueNanos, alarm, entry, entry.question);
-        }
-    }
-
-    /** The timer of that name that is due first is due now; returns whether there is one. */
-    boolean timeout(String name) {
-        Timers.Entry first = timers.armed().stream()
-                .filter(timer -> !timer.waiting)
-                .filter(timer ->
-                        (timer.timer.text() + " ").startsWith(name + (name.isEmpty() ? "" : " ")))
-                .min(Comparator.comparingLong(timer -> timer.dueNanos))
-                .orElse(null);
-        if (first == null) {
-            return false;
-        }
-        first.localDueNanos = clock.monotonicNanos();
-        first.dueNanos = loop.nowNanos();
-        first.properlyDueNanos = first.dueNanos;
-        ask(first);
-        return true;
-    }
-
-    /** The run is over: timers that a slow or frozen clock has kept from ringing are late. */
-    void countTimersPending() {
-        for (Timers.Entry timer : timers.armed()) {
-            if (!timer.waiting) {
-                clock.rangNot(timer.dueNanos, timer.properlyDueNanos);
-            }
-        }
-    }
-
-    private void ring(Timers.Entry entry, long question) {
+    void ring(Timers.Entry entry, long question) {
         if (entry.question != question) {
             return; // this question was overtaken by an earlier one, or by a crash
         }
@@ -453,7 +405,7 @@ final class SimProcess {
             return;
         }
         if (entry.dueNanos > loop.nowNanos()) {
-            ask(entry); // set again in the meantime
+            schedule.ask(entry); // set again in the meantime
         } else if (job.isFrozen()) {
             entry.waiting = true;
             late.add(entry.timer, ~entry.generation, entry.dueNanos);
@@ -510,7 +462,13 @@ final class SimProcess {
 
     /** Works off the backlog until the process is busy or out of work. */
     private void pump() {
-        while (!job.isBusy() && !backlog.isEmpty()) {
+        while (!job.isBusy() && (group != null || !backlog.isEmpty())) {
+            if (group != null && group.room-- == 0) {
+                group.flushing = true;
+                job.begin();
+                takeTime(0, true);
+                continue;
+            }
             Object work = backlog.work();
             long word = backlog.word();
             long atNanos = backlog.atNanos();
@@ -527,9 +485,10 @@ final class SimProcess {
     private void work(@Nullable Message message) {
         effects.close();
         boolean writes = effects.saveCount > 0;
-        if (!writes && workTime.isInstant() && freezesWithin.isEmpty()) {
+        if (!writes && group == null && workTime.isInstant() && freezesWithin.isEmpty()) {
             starting = false;
             apply(effects); // no job is needed for work that takes no time
+            endStep();
             return;
         }
         job.begin();
@@ -542,37 +501,74 @@ final class SimProcess {
             disk.write(effects.lists.saves[i]);
         }
         boolean waits = writes && disk.waits();
-        writing = waits;
-        long workNanos = workTime.drawNanos(message, waits);
-        if (waits && !stalledBy.isEmpty()) {
+        if (waits && commitsInGroups && group == null && !starting) {
+            group = new CommitGroup();
+        }
+        writing = waits || group != null;
+        takeTime(workTime.handlerNanos(message), waits && group == null);
+    }
+
+    private void takeTime(long handlerNanos, boolean flushes) {
+        long flushNanos = flushes ? workTime.flushNanos() : 0;
+        long workNanos = workTime.underFaults(SimTime.plus(handlerNanos, flushNanos));
+        kernel.load.works(index, workNanos, Math.min(workNanos, flushNanos));
+        // Messages that arrive at the same instant join a group even if its first handler takes no
+        // time.
+        boolean gathers = group != null && group.handlers.isEmpty();
+        if (flushes && !stalledBy.isEmpty()) {
             charges.count(stalledBy.last(), "writesStalled");
             job.takesAfterStall(workNanos);
         } else if (!freezesWithin.isEmpty()) {
             job.takesWithBreak(workNanos);
-        } else if (workNanos == 0) {
+        } else if (workNanos == 0 && !gathers) {
             complete();
         } else {
             job.takes(workNanos);
         }
     }
 
-    /**
-     * Applies saves first, then facts, timers and messages, so that no message says anything that a crash could
-     * undo.
-     */
     private void complete() {
-        long now = loop.nowNanos();
         job.end();
+        CommitGroup current = group;
+        if (current != null && !current.flushing) {
+            hold(current);
+            return;
+        }
+        group = null;
         writing = false;
         starting = false;
-        recorder.causedBy(effects.cause);
-        if (effects.saveCount > 0) {
-            disk.done(now);
+        if (current != null || effects.saveCount > 0) {
+            disk.done(loop.nowNanos());
         }
-        for (int i = 0; i < effects.saveCount; i++) {
-            recorder.saved(now, this, effects.lists.saves[i]);
+        if (current == null) {
+            applySaved(effects);
+        } else if (current.handlers.size() == 1) {
+            applySaved(current.handlers.get(0));
+        } else {
+            current.combineMessages(node());
+            post.inOneBatch(() -> current.handlers.forEach(this::applySaved));
         }
-        apply(effects);
+        endStep();
+    }
+
+    /** Keeps the effects of the latest handler until the flush. A timer that it has reset must not fire meanwhile. */
+    private void hold(CommitGroup current) {
+        if (current.handlers.isEmpty()) {
+            current.room = backlog.size();
+        }
+        for (int i = 0; i < effects.timerCount; i++) {
+            schedule.setOrCancel(effects.lists.timers[i], Effects.CANCEL);
+        }
+        current.handlers.add(effects.detached());
+    }
+
+    /** Applies saves first, then facts, timers and messages, so that no message says anything that a crash could undo. */
+    private void applySaved(Effects done) {
+        recorder.causedBy(done.cause);
+        for (int i = 0; i < done.saveCount; i++) {
+            recorder.saved(loop.nowNanos(), this, done.lists.saves[i]);
+        }
+        apply(done);
     }
 
     private void apply(Effects done) {
@@ -585,14 +581,19 @@ final class SimProcess {
             recorder.noted(loop.nowNanos(), this, withLead(done.lists.facts[i]));
         }
         for (int i = 0; i < done.timerCount; i++) {
-            setOrCancel(done.lists.timers[i], done.lists.delaysNanos[i]);
+            schedule.setOrCancel(done.lists.timers[i], done.lists.delaysNanos[i]);
         }
         for (int i = 0; i < done.messageCount; i++) {
-            sender.send(done.lists.receivers[i], done.lists.messages[i]);
+            if (!Effects.COMBINED.equals(done.lists.messages[i])) {
+                sender.send(done.lists.receivers[i], done.lists.messages[i]);
+            }
         }
         done.clear();
-        // During a write the node's state is ahead of its facts.
-        if (steps != null && done == effects) {
+    }
+
+    /** The node's state and its facts agree again. */
+    private void endStep() {
+        if (steps != null) {
             check(steps);
         }
         kernel.changed(this);
@@ -617,24 +618,5 @@ final class SimProcess {
         return leads
                 ? new Fact.Role(role.role(), role.era(), role.epoch(), true, role.kind())
                 : fact;
-    }
-
-    private void setOrCancel(Timer timer, long delayNanos) {
-        if (delayNanos != Effects.CANCEL) {
-            long local = clock.monotonicNanos();
-            if (local == SimTime.NEVER) {
-                throw new SimulationException(
-                        loop.nowNanos(),
-                        id + " sets its timer " + timer.text() + " by a clock that shows more than"
-                                + " the 292 years that virtual time can count");
-            }
-            arm(timer, SimTime.plus(local, delayNanos));
-            recorder.timerSet(this, timer, delayNanos);
-            return;
-        }
-        Timers.Entry entry = timers.find(timer);
-        if (entry != null && entry.armed) {
-            timers.disarm(entry);
-        }
     }
 }

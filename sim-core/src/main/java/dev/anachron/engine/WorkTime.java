@@ -46,18 +46,19 @@ final class WorkTime {
         this.handlerNanos = same ? work.handler().sampleNanos(handler) : VARIES;
     }
 
-    /**
-     * Draws the time for one handler.
-     *
-     * @param message what it handles; null for a timer or the start
-     * @param writes whether it has to wait for its disk
-     */
-    long drawNanos(@Nullable Message message, boolean writes) {
-        long nanos = handlerNanos != VARIES ? handlerNanos : latency(message).sampleNanos(handler);
-        if (writes) {
-            nanos = SimTime.plus(nanos, work.diskWrite().sampleNanos(disk));
-            nanos = slowWrites.isEmpty() ? nanos : slowedByDisk(nanos);
-        }
+    /** Draws the time of the handler for a message; null stands for a timer or the start. */
+    long handlerNanos(@Nullable Message message) {
+        return handlerNanos != VARIES ? handlerNanos : latency(message).sampleNanos(handler);
+    }
+
+    /** Draws the time of one flush. */
+    long flushNanos() {
+        long nanos = work.diskWrite().sampleNanos(disk);
+        return slowWrites.isEmpty() ? nanos : slowedByDisk(nanos);
+    }
+
+    /** The time that such work takes under the faults that slow the process. */
+    long underFaults(long nanos) {
         return slow.isEmpty() ? nanos : slowed(nanos);
     }
 

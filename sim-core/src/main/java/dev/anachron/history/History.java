@@ -1,8 +1,8 @@
 package dev.anachron.history;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Series;
 import dev.anachron.base.SimTime;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +107,16 @@ public record History(
         SortedMap<String, History> byKey = new TreeMap<>();
         operationsOf.forEach((key, ofKey) -> byKey.put(key, with(ofKey)));
         return byKey;
+    }
+
+    /** The operations of each client, with those of its further connections. */
+    public Map<NodeId, List<Operation>> byClient() {
+        Map<NodeId, List<Operation>> byClient = new LinkedHashMap<>();
+        for (Operation operation : operations) {
+            byClient.computeIfAbsent(operation.client().owner(), unused -> new ArrayList<>())
+                    .add(operation);
+        }
+        return byClient;
     }
 
     /** Whether the operation came after the healing and the wait. */

@@ -24,6 +24,15 @@ public record Envelope(long id, NodeId from, NodeId to, Message message, long at
         return ofRule.child(from + "→" + to + (copy == 0 ? "" : " copy"));
     }
 
+    /** This message as rules see it: they know a client, and not its single connections. */
+    Envelope betweenOwners() {
+        NodeId sender = from.owner();
+        NodeId receiver = to.owner();
+        return sender.equals(from) && receiver.equals(to)
+                ? this
+                : new Envelope(id, sender, receiver, message, atNanos, copy);
+    }
+
     Envelope copied() {
         return new Envelope(id, from, to, message, atNanos, copy + 1);
     }

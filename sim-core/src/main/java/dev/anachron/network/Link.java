@@ -4,7 +4,6 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Message;
-
 import java.util.Map;
 
 /** One direction between two parties, with its own random stream. */
@@ -46,5 +45,10 @@ public final class Link {
             lastArrivalNanos = arrivalNanos;
         }
         return arrivalNanos;
+    }
+
+    /** Whether some types of messages have a latency of their own. */
+    public boolean hasLatenciesByType() {
+        return !types.isEmpty();
     }
 }

@@ -2,7 +2,6 @@ package dev.anachron.network;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,7 +49,7 @@ public final class Network {
 
     /** The link from one party to another. Callers keep it, since finding it takes time. */
     public Link link(NodeId from, NodeId to) {
-        Topology.Link name = new Topology.Link(from, to);
+        Topology.Link name = new Topology.Link(from.owner(), to.owner());
         return new Link(
                 topology.latency(name),
                 topology.types(name),
@@ -88,7 +87,7 @@ public final class Network {
         boolean spared = false;
         for (int i = place; i < rules.size(); i++) {
             Installed installed = rules.get(i);
-            Fate fate = installed.rule.decide(flight.envelope());
+            Fate fate = installed.rule.decide(flight.envelope().betweenOwners());
             if (fate == null || spared) {
                 continue; // it has drawn, so that its later draws stay the same
             }

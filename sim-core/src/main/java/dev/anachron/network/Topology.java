@@ -4,9 +4,13 @@ import static java.util.Collections.emptyMap;
 
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The latency and the order of links.
@@ -54,6 +58,24 @@ public record Topology(
 
     public Latency latency(Link link) {
         return links.getOrDefault(link, standard);
+    }
+
+    /** The typical round trip of the slowest of some links. The standard latency always counts. */
+    public long roundTripNanos(Predicate<Link> among) {
+        Map<String, Long> known = new TreeMap<>();
+        ToLongFunction<Latency> typical =
+                latency -> known.computeIfAbsent(latency.text(), text -> latency.typicalNanos());
+        long longest = SimTime.plus(typical.applyAsLong(standard), typical.applyAsLong(standard));
+        for (Link link : links.keySet()) {
+            if (among.test(link)) {
+                longest = Math.max(
+                        longest,
+                        SimTime.plus(
+                                typical.applyAsLong(latency(link)),
+                                typical.applyAsLong(latency(link.reversed()))));
+            }
+        }
+        return longest;
     }
 
     /** The latencies of message types on this link that differ from that of the link. */

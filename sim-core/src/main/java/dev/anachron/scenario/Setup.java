@@ -3,6 +3,7 @@ package dev.anachron.scenario;
 import dev.anachron.base.Command;
 import dev.anachron.base.Distribution;
 import dev.anachron.base.Latency;
+import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param script single operations beside the workloads
  * @param faults the faults
  * @param finalReads the healing and the reads with which the run ends
+ * @param measuring how the run is measured
  */
 public record Setup(
         long durationNanos,
@@ -46,7 +48,28 @@ public record Setup(
         List<ClientPlan> clients,
         List<ScriptStep> script,
         List<PlannedFault> faults,
-        FinalReads finalReads) {
+        FinalReads finalReads,
+        Measuring measuring) {
+
+    /** A set-up whose whole run is measured. */
+    public Setup(
+            long durationNanos,
+            Cluster cluster,
+            Links network,
+            List<ClientPlan> clients,
+            List<ScriptStep> script,
+            List<PlannedFault> faults,
+            FinalReads finalReads) {
+        this(
+                durationNanos,
+                cluster,
+                network,
+                clients,
+                script,
+                faults,
+                finalReads,
+                Measuring.WHOLE_RUN);
+    }
     /** A set-up without final reads. */
     public Setup(
             long durationNanos,
@@ -66,7 +89,7 @@ public record Setup(
 
     /** This set-up with another duration. */
     public Setup lasting(long nanos) {
-        return new Setup(nanos, cluster, network, clients, script, faults, finalReads);
+        return new Setup(nanos, cluster, network, clients, script, faults, finalReads, measuring);
     }
 
     /** Whether it has final reads. */
@@ -76,7 +99,8 @@ public record Setup(
 
     /** This set-up with other faults. */
     public Setup with(List<PlannedFault> others) {
-        return new Setup(durationNanos, cluster, network, clients, script, others, finalReads);
+        return new Setup(
+                durationNanos, cluster, network, clients, script, others, finalReads, measuring);
     }
 
     /**

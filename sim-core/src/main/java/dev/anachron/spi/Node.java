@@ -20,6 +20,14 @@ public interface Node {
     /** A timer that this node has set fires; it may be late. */
     default void onTimer(Timer timer, Outbox out) {}
 
+    /**
+     * One message with the effect of two that follow each other to the same receiver; null if there is none. The engine asks
+     * only about messages that wait for the same {@linkplain GroupCommit flush}.
+     */
+    default @Nullable Message combine(Message first, Message second) {
+        return null;
+    }
+
     /** Whether it gets {@link ConnectionClosed} when a process crashes that has sent it something. */
     default boolean watchesConnections() {
         return false;

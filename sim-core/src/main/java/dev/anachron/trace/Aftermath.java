@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param endNanos when the run ended, which may be long after its last event; 0 if unknown
  * @param storm the storm in which the run ended; null for none
  * @param steps of all shards together
+ * @param load of all shards together
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -36,7 +37,8 @@ public record Aftermath(
         long localMessages,
         long endNanos,
         @Nullable Storm storm,
-        CheckedSteps steps) {
+        CheckedSteps steps,
+        LoadCounts load) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -47,7 +49,17 @@ public record Aftermath(
 
     /** With nothing but disks and traitors. */
     public Aftermath(List<Insight> onDisks, SortedSet<NodeId> liars) {
-        this(onDisks, liars, null, new TreeMap<>(), List.of(), 0, 0, null, CheckedSteps.NONE);
+        this(
+                onDisks,
+                liars,
+                null,
+                new TreeMap<>(),
+                List.of(),
+                0,
+                0,
+                null,
+                CheckedSteps.NONE,
+                LoadCounts.NONE);
     }
 
     /** The part that concerns these nodes. */
@@ -63,6 +75,7 @@ public record Aftermath(
                 localMessages,
                 endNanos,
                 storm,
-                steps);
+                steps,
+                load);
     }
 }

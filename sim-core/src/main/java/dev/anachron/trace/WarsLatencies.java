@@ -1,6 +1,7 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -9,13 +10,14 @@ import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.trace.TraceEvent.TimerFired;
 import dev.anachron.trace.Visibility.Trial;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +33,17 @@ public final class WarsLatencies implements TraceSink {
      */
     private static final int READS_FOR_A_WRITE = 5;
 
+    /** No node holds back the effects of this many handlers. */
+    private static final int RECENT_INPUTS = 10_000;
+
     private final SortedSet<NodeId> clients;
     private final int trials;
     /** The current operation of each client, which has at most one. */
     private final Map<NodeId, Asked> asked = new LinkedHashMap<>();
 
     private final Map<NodeId, Asked> written = new LinkedHashMap<>();
-    /** The message that each node handles now, if it belongs to one of these operations. */
-    private final Map<NodeId, Leg> work = new LinkedHashMap<>();
+    /** The messages of these operations that nodes handled recently, by the number of the input. */
+    private final TreeMap<Integer, Leg> work = new TreeMap<>();
 
     private final Map<Long, Leg> underWay = new LinkedHashMap<>();
     private final List<Pair> pairs = new ArrayList<>();
@@ -51,10 +56,23 @@ public final class WarsLatencies implements TraceSink {
         long doneNanos = SimTime.NEVER;
         final List<Arrival> arrivals = new ArrayList<>(3);
 
+        /** The number of answers that its coordinator waited for. */
+        int quorum;
+
         Asked(Request request, NodeId coordinator, long startNanos) {
             this.request = request;
             this.coordinator = coordinator;
             this.startNanos = startNanos;
+        }
+
+        @Nullable
+        Arrival at(NodeId replica) {
+            for (Arrival arrival : arrivals) {
+                if (arrival.replica.equals(replica)) {
+                    return arrival;
+                }
+            }
+            return null;
         }
 
         long nanos() {
@@ -68,15 +86,27 @@ public final class WarsLatencies implements TraceSink {
         }
     }
 
-    /** The arrival of a message at a replica, whose answer may count. */
+    /** The visit of a message at a replica. */
     private static final class Arrival {
         final NodeId replica;
-        final long atNanos;
-        boolean counts;
+        final long arrivedNanos;
 
-        Arrival(NodeId replica, long atNanos) {
-            this.replica = replica;
-            this.atNanos = atNanos;
+        /** When the replica took it up, when it answered, and when the answer reached the coordinator. */
+        final long atNanos;
+
+        long answeredNanos = SimTime.NEVER;
+        long backNanos = SimTime.NEVER;
+
+        /** How long a read waited here for the write of its own trial, which it would not do for another write. */
+        long waitedNanos;
+
+        /** The place of its answer among the inputs of the run. */
+        int order;
+
+        Arrival(Delivered delivered) {
+            this.replica = delivered.to();
+            this.arrivedNanos = delivered.arrivedNanos();
+            this.atNanos = delivered.atNanos();
         }
     }
 
@@ -111,8 +141,7 @@ public final class WarsLatencies implements TraceSink {
             delivered(delivered);
         } else if (event instanceof Sent sent) {
             sent(sent);
-        } else if (event instanceof TimerFired fired) {
-            work.remove(fired.node());
+
         } else if (event instanceof Dropped dropped) {
             underWay.remove(dropped.id());
         }
@@ -120,26 +149,30 @@ public final class WarsLatencies implements TraceSink {
 
     private void delivered(Delivered delivered) {
         NodeId node = delivered.to();
-        work.remove(node);
+        if (work.size() > RECENT_INPUTS) {
+            work.pollFirstEntry();
+        }
         if (delivered.message() instanceof Request request && clients.contains(request.client())) {
             requests++;
             Asked fresh = new Asked(request, node, delivered.atNanos());
             asked.put(request.client(), fresh);
-            work.put(node, new Leg(fresh, null));
+            work.put(delivered.number(), new Leg(fresh, null));
             return;
         }
         Leg leg = underWay.remove(delivered.id());
         if (leg != null && leg.arrival() != null) {
-            leg.arrival().counts = leg.of().doneNanos == SimTime.NEVER;
+            leg.of().quorum += leg.of().doneNanos == SimTime.NEVER ? 1 : 0;
+            leg.arrival().backNanos = delivered.arrivedNanos();
+            leg.arrival().order = delivered.number();
         } else if (leg != null) {
-            Arrival arrival = new Arrival(node, delivered.atNanos());
+            Arrival arrival = new Arrival(delivered);
             leg.of().arrivals.add(arrival);
-            work.put(node, new Leg(leg.of(), arrival));
+            work.put(delivered.number(), new Leg(leg.of(), arrival));
         }
     }
 
     private void sent(Sent sent) {
-        Leg cause = work.get(sent.from());
+        Leg cause = work.get(sent.cause());
         if (clients.contains(sent.to())) {
             if (sent.message() instanceof Response.Done done) {
                 done(sent.to(), done, sent.atNanos());
@@ -147,6 +180,9 @@ public final class WarsLatencies implements TraceSink {
         } else if (cause != null
                 && (cause.arrival() == null || sent.to().equals(cause.of().coordinator))) {
             underWay.put(sent.id(), cause);
+            if (cause.arrival() != null) {
+                cause.arrival().answeredNanos = sent.atNanos();
+            }
         }
     }
 
@@ -175,6 +211,7 @@ public final class WarsLatencies implements TraceSink {
      * @param stepNanos the step of {@link Visibility#sweptNanos}
      */
     public Visibility visibility(long stepNanos) {
+        pairs.forEach(WarsLatencies::findWaits);
         List<Trial> seen = pairs.stream()
                 .map(pair -> new Trial(
                         pair.read().startNanos - pair.write().doneNanos,
@@ -203,13 +240,54 @@ public final class WarsLatencies implements TraceSink {
     private static long freshFrom(Asked write, Asked read) {
         long earliest = SimTime.NEVER;
         for (Arrival get : read.arrivals) {
-            for (Arrival put : write.arrivals) {
-                if (get.counts && put.replica.equals(get.replica)) {
-                    long from = put.atNanos - write.doneNanos - (get.atNanos - read.startNanos);
-                    earliest = Math.min(earliest, from);
-                }
+            Arrival put = write.at(get.replica);
+            if (put != null && get.backNanos != SimTime.NEVER) {
+                earliest = Math.min(
+                        earliest,
+                        Math.max(
+                                hasWriteFrom(write, read, get),
+                                outvotedUntil(write, read, get, put.answeredNanos - put.atNanos)));
             }
         }
         return earliest;
+    }
+
+    /** The delay from which on the read reaches this replica after the write. */
+    private static long hasWriteFrom(Asked write, Asked read, Arrival get) {
+        Arrival put = write.at(get.replica);
+        return put == null || put.answeredNanos == SimTime.NEVER
+                ? SimTime.NEVER
+                : put.atNanos - write.doneNanos - (get.atNanos - get.waitedNanos - read.startNanos);
+    }
+
+    /** The delay up to which a quorum without the write answers before this replica, which must first finish saving it. */
+    private static long outvotedUntil(Asked write, Asked read, Arrival get, long savingNanos) {
+        long savedNanos = SimTime.plus(hasWriteFrom(write, read, get), savingNanos);
+        long[] until = new long[read.arrivals.size()];
+        int count = 0;
+        for (Arrival other : read.arrivals) {
+            if (other != get && other.backNanos != SimTime.NEVER) {
+                long slowerNanos =
+                        other.backNanos - other.waitedNanos - (get.backNanos - get.waitedNanos);
+                boolean faster = slowerNanos < 0 || (slowerNanos == 0 && other.order < get.order);
+                until[count++] = Math.min(
+                        hasWriteFrom(write, read, other),
+                        faster ? SimTime.NEVER : savedNanos - slowerNanos);
+            }
+        }
+        Arrays.sort(until, 0, count);
+        return count < read.quorum
+                ? Long.MIN_VALUE
+                : read.quorum == 0 ? SimTime.NEVER : until[count - read.quorum];
+    }
+
+    private static void findWaits(Pair pair) {
+        for (Arrival get : pair.read().arrivals) {
+            Arrival put = pair.write().at(get.replica);
+            get.waitedNanos = put == null
+                    ? 0
+                    : new Interval(get.arrivedNanos, get.atNanos)
+                            .overlapNanos(put.atNanos, put.answeredNanos);
+        }
     }
 }

@@ -8,7 +8,6 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
-
 import java.util.List;
 
 /**
@@ -40,6 +39,11 @@ public interface Workload {
     /** The step after the end of a command. By default there is none. */
     default Step after(Answer answer) {
         return Step.REST;
+    }
+
+    /** Whether a command relies on the end of the one before, so that operations must not overlap. */
+    default boolean isSequential() {
+        return needsSessions();
     }
 
     /**

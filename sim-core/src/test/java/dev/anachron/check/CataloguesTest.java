@@ -24,7 +24,10 @@ class CataloguesTest {
 
     @Test
     void everyMeasureIsInTheCatalogue() throws Exception {
-        assertThat(Measures.with(Measures.ALL, Stream.of(BehindFor.NAME, "ok-fraction")).stream()
+        assertThat(Measures.with(
+                                Measures.ALL,
+                                Stream.of(BehindFor.NAME, "ok-fraction", "throughput@c"))
+                        .stream()
                         .map(Object::getClass)
                         .distinct())
                 .hasSameElementsAs(implementationsOf(Measure.class))

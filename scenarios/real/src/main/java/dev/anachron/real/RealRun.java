@@ -135,7 +135,8 @@ final class RealRun implements Observer {
                 setup.faults().stream()
                         .filter(fault -> !Counterparts.choosesLeader(fault, plan))
                         .toList(),
-                setup.finalReads());
+                setup.finalReads(),
+                setup.measuring());
     }
 
     private Fact.Role role(NodeId node) {

@@ -1,5 +1,6 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.check.Verdict;
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
@@ -17,6 +18,7 @@ import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.StoredTransactions;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.histories.file.TransactionFile.Single;
+import dev.anachron.history.Outcome;
 import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.CannotWriteException;
@@ -184,9 +186,15 @@ public final class CheckCommand extends Subcommand {
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
         levels.forEach(this::ofSingleOperations);
         notes.addAll(read.notes());
-        List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
-                .map(new ViolationHints(read, value -> withInitial(content, as, value))::addedTo)
-                .toList();
+        List<Finding> findings =
+                undecidedWithout(
+                                read.told().count(Outcome.OK),
+                                HistoryJudgement.of(read, levels, budget))
+                        .stream()
+                        .map(
+                                new ViolationHints(read, value -> withInitial(content, as, value))
+                                        ::addedTo)
+                        .toList();
         return new JudgedFile(
                 findings,
                 HistoryJudgement.deciding(findings, levels),
@@ -194,6 +202,18 @@ public final class CheckCommand extends Subcommand {
                         read.format().text(), read.type().text(), "operations", read.told()::count),
                 () -> new VerdictText(terminal, read),
                 () -> FileReport.of(read, notes, new FileWords(read.type())::label));
+    }
+
+    /** A store that never answers breaks no model, but must not pass a build. */
+    private static List<Finding> undecidedWithout(long successes, List<Finding> findings) {
+        return findings.stream()
+                .map(one -> successes > 0 || one.status() == Verdict.Status.INVALID
+                        ? one
+                        : new Finding(
+                                one.checker(),
+                                one.promise(),
+                                Verdict.unknown("No operation succeeded.")))
+                .toList();
     }
 
     /** Shows the verdicts, and returns the exit code. */
@@ -300,7 +320,9 @@ public final class CheckCommand extends Subcommand {
             }
             asked.add(level);
         }
-        List<Finding> findings = TransactionJudgement.of(read, asked, budget);
+        List<Finding> findings = undecidedWithout(
+                read.transactions().count(Outcome.OK),
+                TransactionJudgement.of(read, asked, budget));
         notes.addAll(read.notes());
         return new JudgedFile(
                 findings,

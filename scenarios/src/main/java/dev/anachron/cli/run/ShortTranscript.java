@@ -11,9 +11,9 @@ import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +46,10 @@ final class ShortTranscript {
         report.variants().forEach(judged -> rows.add(row(judged)));
         layout.table(rows);
         layout.line("");
+        LoadNotices.identical(report).forEach(notice -> layout.line(terminal.doubtful(notice)));
+        LoadNotices.window(summary.mainVariant())
+                .ifPresent(time -> layout.line(
+                        "Measured " + time + "; promises are judged on the whole run."));
         layout.line(parts.conclusion(report) + " "
                 + terminal.faint("--details shows all verdicts and stories."));
     }

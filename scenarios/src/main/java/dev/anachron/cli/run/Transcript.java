@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.measure.FreshReads;
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
@@ -21,6 +22,8 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.LoadNotices;
+import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Placement;
 import dev.anachron.report.Report;
@@ -32,7 +35,6 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.sweep.Share;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -65,6 +67,7 @@ public final class Transcript {
             variant(judged);
         }
         line("");
+        LoadNotices.identical(report).forEach(this::line);
         line(conclusion(report));
     }
 
@@ -83,6 +86,10 @@ public final class Transcript {
             field("cost", cost(judged));
         }
         field("stale reads", staleReads(judged.measure("stale-reads")));
+        LoadSummary.load(judged).ifPresent(load -> {
+            field("requests", LoadSummary.requests(judged));
+            field("load", load);
+        });
         sides(judged);
         warnings(judged).forEach(this::field);
         freshReads(judged);
@@ -100,7 +107,10 @@ public final class Transcript {
 
     private Stream<Field> warnings(Judged judged) {
         return Stream.concat(
-                littleDone(judged.run().history()).stream(),
+                Stream.concat(
+                        littleDone(judged.run().history()).stream(),
+                        LoadNotices.of(judged).stream()
+                                .map(one -> new Field(one.topic(), terminal.doubtful(one.text())))),
                 WriteOutage.longest(judged.dossier())
                         .map(one -> new Field("read-only", terminal.doubtful(one.text())))
                         .stream());
@@ -267,7 +277,10 @@ public final class Transcript {
     private static String cost(Judged judged) {
         long aborts = (long) judged.measure("aborts");
         return Judgement.shown(judged.measure("latency.write.mean"), "ms") + " per transaction, "
-                + Judgement.shown(judged.measure("latency.write.p99"), "ms")
+                + ShownLatency.of("latency.write.p99", judged.dossier())
+                        .map(ShownLatency::value)
+                        .map(p99 -> p99.over() ? p99.text() : Judgement.shown(p99.millis(), "ms"))
+                        .orElse(Judgement.NOTHING)
                 + " for the slowest 1%; "
                 + Counts.of(aborts, "attempt") + " aborted";
     }

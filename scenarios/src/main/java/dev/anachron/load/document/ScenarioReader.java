@@ -6,6 +6,7 @@ import dev.anachron.load.section.ClientsReader;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.load.section.Limit;
+import dev.anachron.load.section.MeasureReader;
 import dev.anachron.load.section.NetworkReader;
 import dev.anachron.load.section.ScriptReader;
 import dev.anachron.load.section.SettingsReader;
@@ -112,6 +113,10 @@ public final class ScenarioReader {
                     FinalReadsReader.KEY,
                     Syntax.keys(FinalReadsReader.DECLARED),
                     "Ends the load and all faults, waits, and reads at every node."),
+            new Key(
+                    MeasureReader.KEY,
+                    Syntax.keys(MeasureReader.DECLARED),
+                    "The time that is measured, and the deadline for availability."),
             new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
             new Key(
                     "expect",

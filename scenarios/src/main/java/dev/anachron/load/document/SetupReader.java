@@ -1,5 +1,6 @@
 package dev.anachron.load.document;
 
+import dev.anachron.base.Measuring;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
@@ -14,6 +15,7 @@ import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.ExpectReader;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.load.section.MeasureReader;
 import dev.anachron.load.section.MessageTypes;
 import dev.anachron.load.section.Moments;
 import dev.anachron.load.section.NetworkReader;
@@ -116,9 +118,11 @@ public final class SetupReader {
                     .forEach((name, version) ->
                             checkOperations(name, cluster.as(version), top, parties, moments));
         }
+        Measuring measuring = MeasureReader.read(top, parties, duration);
         return cluster == null
                 ? null
-                : new Setup(duration, cluster, network, clients, script, faults, finalReads);
+                : new Setup(
+                        duration, cluster, network, clients, script, faults, finalReads, measuring);
     }
 
     /** Reads the clients and the script again, since each version must serve them as the cluster does. */

@@ -6,6 +6,7 @@ import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Lookalikes;
+import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -40,6 +41,21 @@ final class MeasuredColumn {
     private static final Pattern OURS =
             Pattern.compile("(?i).*(latenc|latenz|rtt|round.?trip|delay|duration|ping|elapsed).*");
 
+    private static final String SPACES = " ";
+
+    /** Spaces between columns, but not those before a unit. */
+    private static final Pattern GAP =
+            Pattern.compile("(?<! ) ++(?![(\\[]|(?:ns|us|µs|ms|s)(?: |$))");
+
+    private static final Pattern EXPONENT = Pattern.compile("[-+]?\\d*+\\.?\\d*+[eE].*");
+
+    /** The separator is found in this many lines. */
+    private static final int SAMPLED_LINES = 20_000;
+
+    /** What the scenario says about the file; each may be empty. */
+    record Choice(String unit, String column) {}
+
+    private final Choice choice;
     private final String path;
     private final Problems problems;
     private final List<Row> rows = new ArrayList<>();
@@ -65,11 +81,12 @@ final class MeasuredColumn {
         }
     }
 
-    MeasuredColumn(String path, String text, Problems problems) {
+    MeasuredColumn(String path, String text, Choice choice, Problems problems) {
+        this.choice = choice;
         this.path = path;
         this.problems = problems;
         List<String> lines = text.lines().toList();
-        String separator = separator(lines);
+        String separator = separator(lines.subList(0, Math.min(lines.size(), SAMPLED_LINES)));
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             List<String> cells = cells(line, separator);
@@ -97,7 +114,21 @@ final class MeasuredColumn {
         // A comma may be a decimal one. Then it is between digits in every row.
         boolean between =
                 lines.stream().anyMatch(line -> line.replaceAll("\\d,\\d", "").contains(","));
-        return between ? "," : "";
+        return between ? "," : hasColumnsBetweenSpaces(lines) ? SPACES : "";
+    }
+
+    /** All lines must have the same number of columns, since a space may also group thousands. */
+    private static boolean hasColumnsBetweenSpaces(List<String> lines) {
+        List<String> rows = lines.stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        List<Integer> widths =
+                rows.stream().map(line -> cells(line, SPACES).size()).distinct().toList();
+        return widths.size() == 1
+                && widths.get(0) > 1
+                && rows.stream().noneMatch(line -> line.contains("\""))
+                && Quantities.unitOf(cells(rows.get(rows.size() - 1), SPACES).get(1))
+                        .isEmpty();
     }
 
     /** A sign is part of a note if another separator is in all lines that have it, and in more. */
@@ -118,6 +149,11 @@ final class MeasuredColumn {
     }
 
     private static List<String> cells(String line, String separator) {
+        if (separator.equals(SPACES)) {
+            return line.startsWith("#")
+                    ? List.of()
+                    : List.of(GAP.split(Lookalikes.meant(line).strip()));
+        }
         List<String> cells = new ArrayList<>();
         int begin = 0;
         boolean quoted = false;
@@ -163,7 +199,15 @@ final class MeasuredColumn {
             return List.of();
         }
         List<Row> data = withoutSummaries(rows.subList(first, rows.size()), column);
-        String unit = heading == null ? "" : unit(heading.cell(column));
+        String headed = heading == null ? "" : unit(heading.cell(column));
+        String unit = choice.unit.isEmpty() ? headed : choice.unit;
+        if (heading != null && !headed.isEmpty() && !headed.equals(unit)) {
+            problems.add(
+                    heading.place(path, column),
+                    "this heading has the unit " + headed + ", and the scenario has " + unit
+                            + "; expected one unit");
+            return List.of();
+        }
         NumberStyle style = new NumberStyle(
                 data.stream().map(row -> row.cell(column)).toList(),
                 rows.get(first).cells().size() == 1);
@@ -178,6 +222,14 @@ final class MeasuredColumn {
             String cell = style.plain(row.cell(column));
             Place place = row.place(path, column);
             boolean number = NUMBER.matcher(cell).matches();
+            if (!number && row.cells().size() == 1 && cells(cell, SPACES).size() > 2) {
+                problems.add(
+                        place,
+                        Text.quoted(cell)
+                                + " is no single duration; expected commas, semicolons or tabs between columns,"
+                                + " or spaces and equally many columns in every line");
+                return List.of();
+            }
             if (DATE.matcher(cell).matches()) {
                 problems.add(
                         place,
@@ -190,7 +242,8 @@ final class MeasuredColumn {
                 problems.add(
                         place,
                         Text.quoted(cell) + " has no unit; expected " + cell
-                                + "ms, or a heading with the unit of all values, such as latency (ms)");
+                                + "ms, or a heading with the unit of all values, such as latency (ms),"
+                                + " or in the scenario empirical: { file: …, unit: ms }");
                 return List.of();
             }
             if (row.cells().stream().skip(width).anyMatch(more -> !more.isEmpty())) {
@@ -258,9 +311,7 @@ final class MeasuredColumn {
 
     /** The number without an exponent, which spreadsheets use for small numbers. */
     private static String plain(String number) {
-        return number.matches("[-+]?\\d*+\\.?\\d*+[eE].*")
-                ? new BigDecimal(number).toPlainString()
-                : number;
+        return EXPONENT.matcher(number).matches() ? new BigDecimal(number).toPlainString() : number;
     }
 
     /**
@@ -268,6 +319,9 @@ final class MeasuredColumn {
      * mentions latency.
      */
     private int column(@Nullable Row heading, Row first) {
+        if (!choice.column.isEmpty()) {
+            return chosen(heading, first);
+        }
         List<Integer> all = IntStream.range(0, first.cells().size())
                 .filter(i -> isValue(first.cell(i)))
                 .boxed()
@@ -277,6 +331,17 @@ final class MeasuredColumn {
                 : all.stream()
                         .filter(i -> OURS.matcher(heading.cell(i)).matches())
                         .toList();
+        // The first measurement may be missing, and then its row shows only the other columns.
+        int[] named = heading == null
+                ? new int[0]
+                : IntStream.range(0, heading.cells().size())
+                        .filter(i -> OURS.matcher(heading.cell(i)).matches())
+                        .toArray();
+        if (named.length == 1
+                && first.cell(named[0]).isEmpty()
+                && rows.stream().anyMatch(row -> isValue(row.cell(named[0])))) {
+            return named[0];
+        }
         if (all.size() == 1 || ours.size() == 1) {
             return (all.size() == 1 ? all : ours).get(0);
         }
@@ -284,7 +349,24 @@ final class MeasuredColumn {
                 first.place(path, all.get(0)),
                 all.size()
                         + " columns have values here; expected one, or a heading 'latency (ms)' over"
-                        + " the one that is meant");
+                        + " the one that is meant, or in the scenario empirical: { file: …, column: "
+                        + (all.get(all.size() - 1) + 1) + " }");
+        return -1;
+    }
+
+    private int chosen(@Nullable Row heading, Row first) {
+        int index = choice.column.matches("\\d{1,4}")
+                ? Integer.parseInt(choice.column) - 1
+                : heading == null ? -1 : heading.cells().indexOf(choice.column);
+        if (index >= 0 && index < first.cells().size()) {
+            return index;
+        }
+        problems.add(
+                first.place(path, 0),
+                "there is no column " + Text.quoted(choice.column)
+                        + (heading == null
+                                ? "; expected 1 to " + first.cells().size()
+                                : Nearest.expectation(choice.column, heading.cells())));
         return -1;
     }
 

@@ -1,16 +1,20 @@
 package dev.anachron.load.measured;
 
 import dev.anachron.load.Source;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
+import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Place;
+import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
-
 import java.util.List;
 import java.util.Locale;
 
@@ -24,10 +28,20 @@ public final class MeasuredFiles {
     /** Enough for any distribution. The resolved scenario must stay readable. */
     public static final int VALUES_AT_MOST = 10_000;
 
-    private static final int LINES_AT_MOST = 100_000;
+    private static final int LINES_AT_MOST = 2_000_000;
+    private static final int LARGEST_BYTES = 100_000_000;
     private static final int LONGEST_LINE = 10_000;
 
     private static final String SUFFIX = ".csv";
+
+    private static final List<String> UNITS = List.of("ns", "us", "ms", "s");
+
+    public static final List<Key> DECLARED = List.of(
+            new Key("file", "The file, in the folder of the scenario or below. Required."),
+            new Key("unit", Syntax.oneOf(UNITS), "The unit of its plain numbers."),
+            new Key(
+                    "column",
+                    "The heading of the column with the durations, or its number from 1."));
 
     private final Source source;
     private final Problems problems;
@@ -45,11 +59,16 @@ public final class MeasuredFiles {
     private Entry inline(Entry entry) {
         boolean measured = entry.key().equals(KEY) || entry.key().endsWith("." + KEY);
         Tree value = entry.value();
+        if (measured && value instanceof Mapping options) {
+            return new Entry(entry.place(), entry.key(), values(options));
+        }
         boolean named = isName(Tree.textOf(value));
         return new Entry(
                 entry.place(),
                 entry.key(),
-                measured && named ? values((Scalar) value) : inline(value));
+                measured && named
+                        ? values((Scalar) value, new MeasuredColumn.Choice("", ""))
+                        : inline(value));
     }
 
     private Tree inline(Tree tree) {
@@ -66,10 +85,22 @@ public final class MeasuredFiles {
         return text.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
     }
 
-    private Tree values(Scalar name) {
+    private Tree values(Mapping options) {
+        Fields fields = Fields.of(options, "'" + KEY + "'", Key.names(DECLARED), problems);
+        if (fields == null || !(fields.need("file", "rtt.csv") instanceof Scalar name)) {
+            return options;
+        }
+        return values(
+                name,
+                new MeasuredColumn.Choice(
+                        fields.read("unit", Names.oneOf(UNITS), ""),
+                        fields.read("column", String::strip, "")));
+    }
+
+    private Tree values(Scalar name, MeasuredColumn.Choice choice) {
         try {
-            Source file = SourceFiles.beside(source, String.valueOf(name.text()), "a CSV file");
-            return values(name, file.name(), file.text());
+            String path = SourceFiles.pathBeside(source, String.valueOf(name.text()), "a CSV file");
+            return values(name, path, choice);
         } catch (UnreadableFileException e) {
             problems.add(
                     name.place(),
@@ -78,13 +109,26 @@ public final class MeasuredFiles {
         }
     }
 
-    private Tree values(Scalar name, String path, String text) {
+    private Tree values(Scalar name, String path, MeasuredColumn.Choice choice)
+            throws UnreadableFileException {
+        LargeFile.Version version = LargeFile.Version.of(path, choice);
+        LargeFile known = LargeFile.known(version);
+        if (known != null) {
+            return known.values(name.place(), problems);
+        }
+        String text = SavedText.read(path, "a CSV file", LARGEST_BYTES);
         if (!fits(path, text)) {
             return name;
         }
-        int before = problems.all().size();
-        List<Tree> values = new MeasuredColumn(path, text, problems).values();
-        if (values.isEmpty() && problems.all().size() == before) {
+        Problems found = new Problems();
+        List<Tree> values = new MeasuredColumn(path, text, choice, found).values();
+        LargeFile large =
+                values.size() > VALUES_AT_MOST ? LargeFile.of(version, values, found) : null;
+        if (large != null) {
+            return large.values(name.place(), problems);
+        }
+        problems.addAll(found);
+        if (values.isEmpty() && found.isEmpty()) {
             problems.add(name.place(), path + " has no values; expected one duration per line");
         }
         return values.isEmpty() ? name : new Items(name.place(), values);

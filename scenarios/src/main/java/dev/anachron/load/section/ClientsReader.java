@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code clients:}. */
 public final class ClientsReader {
+    private static final List<String> ARRIVALS = List.of("closed", "open");
+
     private static final List<Key> TIMED_ROUTING = List.of(new Key(
             ReadPolicies.STICKY_AFTER_WRITE.name(),
             "How long after a write the client reads from the leader."));
@@ -70,6 +72,11 @@ public final class ClientsReader {
             new Key(
                     "rate",
                     "Operations per second on average, at random instants, for example 50/s."),
+            new Key(
+                    "arrivals",
+                    Syntax.oneOf(ARRIVALS),
+                    "With closed, it skips an operation that is due while it waits. With open, it keeps its rate,"
+                            + " over as many connections as that takes. Default: closed."),
             new Key("think", "The pause after each operation, instead of a rate. Default: 10ms."),
             new Key(
                     ConsistencyKeys.KEY,
@@ -267,6 +274,12 @@ public final class ClientsReader {
                     kind,
                     " asks for a lock" + andProtocol + "has none; expected protocol: lock");
         }
+        if (plan.settings().insistence().open() && workload.isSequential()) {
+            refuse(
+                    client,
+                    kind,
+                    " needs each answer for its next operation; expected no 'arrivals: open', or a group of clients");
+        }
         boolean probe = ProbeWorkload.KIND.equals(kind);
         if (probe && !Consistency.service(cluster).leaderless()) {
             refuse(
@@ -451,7 +464,18 @@ public final class ClientsReader {
                     "'waits: false' is for a client that asks at a rate; expected for example"
                             + " rate: 10/s");
         }
-        return new Insistence(waits, fields.read("backoff", Quantities::positiveDuration, 0L));
+        boolean open = fields.read("arrivals", Names.oneOf(ARRIVALS), "closed").equals("open");
+        if (open && fields.find("rate") == null) {
+            problems.add(
+                    fields.placeOf("arrivals"),
+                    "open arrivals need a rate; expected for example rate: 100/s");
+        } else if (open && !waits) {
+            problems.add(
+                    fields.placeOf("waits"),
+                    "an open client gives no operation up for the next one; expected no 'waits'");
+        }
+        return new Insistence(
+                waits, fields.read("backoff", Quantities::positiveDuration, 0L), open);
     }
 
     private ClientSettings.Active active(Fields fields) {

@@ -63,10 +63,11 @@ public final class LatencyReader {
                     "A duration, or never, for each message of a link in turn. The last one repeats."),
             new Key(
                     MeasuredFiles.KEY,
-                    Syntax.oneOrMore(Syntax.single()),
+                    Syntax.either(
+                            Syntax.oneOrMore(Syntax.single()), Syntax.keys(MeasuredFiles.DECLARED)),
                     "Equally likely durations: a list, or a CSV file with one per line. Its"
                             + " heading identifies the column, and may name the unit of plain numbers:"
-                            + " latency (ms)."));
+                            + " latency (ms). A message travels one way, and a ping both."));
 
     public static final List<String> FORMS = Key.names(DECLARED);
 

@@ -14,6 +14,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.report.Limits;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
@@ -163,7 +164,10 @@ public final class ToldReader {
         List<String> names = subjects();
         Tree tree = top.find(ABOUT);
         String about = top.read(ABOUT, String::strip, "");
-        if (tree != null && !about.isEmpty() && !names.contains(about)) {
+        if (tree != null
+                && !about.isEmpty()
+                && !names.contains(about)
+                && Limits.measure(about).isEmpty()) {
             problems.unknown(tree.place(), "measure or promise", about, names);
         }
         return about;

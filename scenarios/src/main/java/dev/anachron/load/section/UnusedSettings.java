@@ -162,8 +162,16 @@ public final class UnusedSettings {
                         && upgrade.version().equals(version));
     }
 
-    private void settings(List<Entry> written, List<Setting> declared, Settings values) {
-        Situation situation = new Situation(
+    /** Whether a setting of the cluster's protocol can have an effect. */
+    static boolean matters(Setting setting, Setup setup) {
+        Situation situation = new UnusedSettings(setup, new Problems())
+                .situation(
+                        setup.cluster().protocol().settings(), setup.cluster().settings());
+        return setting.requirements().stream().allMatch(one -> one.test().test(situation));
+    }
+
+    private Situation situation(List<Setting> declared, Settings values) {
+        return new Situation(
                 values,
                 versions(declared),
                 cluster.nodes().size() - cluster.shards().routers().size(),
@@ -172,6 +180,10 @@ public final class UnusedSettings {
                 commands,
                 failures,
                 setup.durationNanos());
+    }
+
+    private void settings(List<Entry> written, List<Setting> declared, Settings values) {
+        Situation situation = situation(declared, values);
         for (Entry entry : written) {
             declared.stream()
                     .filter(setting -> setting.name().equals(entry.key()))

@@ -11,8 +11,10 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ public final class SystemInPlace {
     private final SystemProfile profile;
     private final Place place;
     private final Problems problems;
+
+    /** The levels that clients and script use, each with its kind. */
+    private final Set<List<String>> used = new HashSet<>();
 
     private SystemInPlace(SystemProfile profile, Place place, Problems problems) {
         this.profile = profile;
@@ -64,7 +69,9 @@ public final class SystemInPlace {
         }
         Mapping changed = tree.with(entry(tree, CLUSTER, system.cluster(cluster)));
         changed = eachOf(changed, "clients", system::client);
-        return system.script(changed);
+        changed = system.script(changed);
+        system.noticeLevels();
+        return changed;
     }
 
     /** How a scenario's system differs from its vendor's defaults, given the scenario before and after the replacement. */
@@ -224,6 +231,7 @@ public final class SystemInPlace {
     private Mapping put(
             Mapping client, @Nullable String level, String kind, Place at, List<Entry> levels) {
         Tree means = level == null ? null : profile.level(level, kind);
+        used.add(List.of(kind, String.valueOf(level)));
         if (means instanceof Scalar word) {
             levels.add(new Entry(at, kind, new Scalar(at, word.text())));
         } else if (means instanceof Mapping more) {
@@ -233,6 +241,25 @@ public final class SystemInPlace {
         return client;
     }
 
+    /** Points out a departure that changes what these levels show. */
+    private void noticeLevels() {
+        for (Tree line : Fields.items(profile.tree().value("departures"))) {
+            Mapping departure = (Mapping) line;
+            List<Entry> levels = Tree.entriesOf(departure.value("matters-for"));
+            if (!levels.isEmpty()
+                    && levels.stream()
+                            .allMatch(kind -> Fields.items(kind.value()).stream()
+                                    .anyMatch(level -> used.contains(
+                                            List.of(kind.key(), Tree.textOf(level)))))) {
+                problems.notice(
+                        place,
+                        "this model differs from " + profile.name() + ": "
+                                + Tree.textOf(departure.value(SystemProfile.IS))
+                                        .replace('`', '\''));
+            }
+        }
+    }
+
     private Mapping script(Mapping tree) {
         return eachOf(tree, "script", step -> {
             Tree given = step.value(ConsistencyKeys.KEY);
@@ -240,6 +267,7 @@ public final class SystemInPlace {
                     step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
             String level = given == null ? null : offered(given, kind);
             Tree means = level == null ? null : profile.level(level, kind);
+            used.add(List.of(kind, String.valueOf(level)));
             Tree word = means instanceof Mapping mapping ? mapping.value("level") : means;
             return given == null || word == null
                     ? step.without(given == null ? "" : ConsistencyKeys.KEY)

@@ -6,8 +6,8 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.text.Place;
-
 import java.util.List;
 
 /**
@@ -68,7 +68,8 @@ public final class SystemIsolation {
         settings = SystemInPlace.beneath(withOptions(settings), ofAllLevels);
         Mapping ofRaft = SystemInPlace.lines(profile.part(SETTINGS));
         for (Entry line : ofRaft.entries()) {
-            if (transactions.find("shards") != null && OF_GROUPS.contains(line.key())) {
+            if (line.key().equals(GroupCommit.SETTING.name())
+                    || (transactions.find("shards") != null && OF_GROUPS.contains(line.key()))) {
                 settings =
                         SystemInPlace.beneath(settings, new Mapping(line.place(), List.of(line)));
             }

@@ -3,6 +3,7 @@ package dev.anachron.load.variant;
 import dev.anachron.load.Problem;
 import dev.anachron.load.document.SetupReader;
 import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.section.DistanceNotices;
 import dev.anachron.load.section.UnusedSettings;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
@@ -38,6 +39,7 @@ public record VariantContent(
         VariantContent content = withoutNotices(tree, seed, catalogues, problems);
         if (content.setup != null && problems.isEmpty()) {
             UnusedSettings.find(tree, content.setup, problems);
+            DistanceNotices.find(tree, content.setup, problems);
         }
         return content;
     }

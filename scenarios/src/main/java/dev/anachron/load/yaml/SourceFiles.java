@@ -3,7 +3,6 @@ package dev.anachron.load.yaml;
 import dev.anachron.load.Source;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
-
 import java.util.List;
 
 /** Reads files that may name others beside them. */
@@ -21,6 +20,12 @@ public final class SourceFiles {
      */
     public static Source beside(Source from, String name, String expected)
             throws UnreadableFileException {
+        return read(pathBeside(from, name, expected), expected);
+    }
+
+    /** The path of such a file. */
+    public static String pathBeside(Source from, String name, String expected)
+            throws UnreadableFileException {
         if (!from.file()) {
             throw new UnreadableFileException("this text does not come from a file, so "
                     + Text.quoted(name) + " is not beside it");
@@ -33,6 +38,6 @@ public final class SourceFiles {
             throw new UnreadableFileException(Text.quoted(name) + " is elsewhere; expected "
                     + expected + " in the folder of this file, or in a folder below");
         }
-        return read(from.name().substring(0, end) + down, expected);
+        return from.name().substring(0, end) + down;
     }
 }

@@ -7,7 +7,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
 import dev.anachron.scenario.Setup.Cluster;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -98,6 +97,7 @@ record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
                 setup.clients(),
                 setup.script(),
                 left,
-                setup.finalReads());
+                setup.finalReads(),
+                setup.measuring());
     }
 }

@@ -4,7 +4,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;
 import dev.anachron.run.Judgement;
-
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -52,7 +51,7 @@ final class MeasureCorrections {
     private static String reason(String measure) {
         return switch (measure) {
             case "availability", "unavailable-for" ->
-                "outages now include long waits and time without a running node, but no ordinary latency, and idle clients do not count";
+                "outages now follow one deadline, which 'measure.deadline' sets";
             case "stale-reads",
                     "staleness.max",
                     "staleness.p50",

@@ -3,10 +3,10 @@ package dev.anachron.run.replay;
 import dev.anachron.base.SimTime;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +51,10 @@ final class SystemCorrections {
                 && hasShards(setup.cluster())) {
             sentences.add(
                     "a shard now replicates a commit during its commit wait, and a single shard waits too; in earlier releases several shards waited first, and a single one not at all");
+        }
+        if (GroupCommit.isOn(setup.cluster().protocol(), settings)) {
+            sentences.add(
+                    "writes that wait now share a flush; 'group-commit: false' gives each its own, as in earlier releases");
         }
         return sentences;
     }

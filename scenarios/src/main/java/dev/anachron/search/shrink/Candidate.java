@@ -15,7 +15,6 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -99,7 +98,8 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
                                     .anyMatch(c -> c.settings().id().equals(step.client())))
                             .toList(),
                     faults,
-                    setup.finalReads());
+                    setup.finalReads(),
+                    setup.measuring());
         });
     }
 

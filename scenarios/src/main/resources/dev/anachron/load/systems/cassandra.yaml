@@ -11,6 +11,7 @@ settings:
   handoff: { is: 10s, source: "HintsService.startDispatch: hints are sent every 10 s" }
   replica-timeout: { is: 2s, source: "cassandra.yaml: write_request_timeout: 2000ms" }
   tombstone-expiry: { is: 240h, source: "CREATE TABLE: gc_grace_seconds is 864000" }
+  group-commit: { is: true, source: "cassandra.yaml, commitlog_sync: in group mode, waiting writes share a flush" }
 levels:
   ONE: { reads: one, writes: one, source: "Architecture, Dynamo, tunable consistency: only a single replica must respond" }
   TWO: { reads: two, writes: two, source: "the same: two replicas must respond" }
@@ -27,6 +28,6 @@ departures:
   - { is: "A read asks all replicas that count here. Cassandra asks only as many as it needs, the fastest first, and another if they are slow (`speculative_retry`)." }
   - { is: "By default Cassandra flushes every 10 s (`commitlog_sync: periodic`). Here that needs `disk: { sync: 10s }` in `cluster`; without `sync`, a node flushes each write before it answers." }
 left-out:
-  - "ANY and LOCAL_SERIAL. A lightweight transaction here is one of cas and put-if-absent; one that is sent again is recognised, which Cassandra does not do."
+  - "ANY and LOCAL_SERIAL. A lightweight transaction here is one of cas and put-if-absent; one that is sent again is recognised, which Cassandra does not do. Those of one coordinator compete with each other here, while ScyllaDB queues them."
   - "A hint is kept after the time-out also for a replica that is known to be down; there is no failure detector, and no node refuses an operation because it knows too few replicas to be up."
   - "Repair with Merkle trees is an operator's task there; here it is the setting anti-entropy, which the profile leaves off. Racks and virtual nodes. Replicas are those of the setting replicas or replicas-per-region; without either every node is one."

@@ -9,6 +9,7 @@ settings:
   heartbeat: { is: 200ms, source: "ours: idle ranges publish closed timestamps every 200 ms (kv.closed_timestamp.side_transport_interval)" }
   closed-lag: { is: 3s, source: "Cluster settings: kv.closed_timestamp.target_duration is 3 s. Follower reads: a follower answers only at timestamps that its leaseholder has closed, so that what it returns is seconds old" }
   max-staleness: { is: 10s, source: "Follower reads, bounded staleness: with_max_staleness('10s') is the documentation's example (https://www.cockroachlabs.com/docs/stable/follower-reads)" }
+  group-commit: { is: true, source: "Pebble, its storage engine, options.go, WALMinSyncInterval: operations that arrive between two syncs of the log share one" }
 nodes-have:
   clocks: { is: { all: { uncertainty: 500ms } }, source: "cockroach start: --max-offset is 500 ms. Operational FAQs: a node stops itself if its clock differs from at least half of the others by 80 per cent of that" }
 levels:

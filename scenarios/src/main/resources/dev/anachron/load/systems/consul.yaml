@@ -11,6 +11,8 @@ settings:
   check-quorum: { is: true, source: "hashicorp/raft, config.go: a leader that reaches no quorum for the leader lease timeout steps down" }
   step-down-after: { is: 2500ms, source: "Server resource requirements: the leader lease timeout is 500 ms times raft_multiplier" }
   pre-vote: { is: true, source: "hashicorp/consul, pull requests 21751 and 21758: pre-vote is on by default" }
+  group-commit: { is: true, source: "hashicorp/raft, raft.go, leaderLoop: group commit gathers all ready commits" }
+  read-after-contact: { is: true, source: "hashicorp/consul, pull request 4554, and rpc.go, canServeReadRequest: no stale read before the first contact with a leader" }
 levels:
   default:
     reads: { level: leader, routing: leader }

@@ -17,3 +17,4 @@ left-out:
   - "A write there names the revision that it changes, and is refused with 409 if the node has a newer one. Losing revisions are kept and can be read with conflicts=true; here they are lost."
   - "A write that fewer nodes than the quorum have saved is answered with 202, and a read that fewer answer returns the best copy (fabric_doc_open.erl). Here both have no answer, unless they ask for r=1 or w=1."
   - "Replication between clusters and with PouchDB, views, shards."
+  - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."

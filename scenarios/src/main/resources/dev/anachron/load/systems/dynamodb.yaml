@@ -17,3 +17,4 @@ pacelc: { is: PA/EL, source: "Wikipedia, PACELC theorem, in an earlier revision,
 left-out:
   - "How long leases and elections take is not published: Raft's settings stand in for them."
   - "Global tables: here all replicas are one group, as in one region. Transactions, secondary indexes, request routers, throttling, splitting of partitions."
+  - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."

@@ -10,6 +10,7 @@ settings:
   pre-vote: { is: true, source: "Configuration options: --pre-vote 'true'" }
   check-quorum: { is: true, source: "the server's Raft configuration sets CheckQuorum" }
   tell-commit: { is: true, source: "etcd-io/raft, raft.go, stepLeader: bcastAppend follows maybeCommit" }
+  group-commit: { is: true, source: "Documentation, Performance: etcd batches multiple requests together and submits them to Raft (https://etcd.io/docs/v3.6/op-guide/performance/)" }
 levels:
   linearizable:
     reads: { level: strong, routing: leader }

@@ -8,6 +8,7 @@ settings:
   failover-after: { is: 90s..95s, source: "hbase-default.xml: zookeeper.session.timeout is 90000; when the session of a region server ends, its regions are assigned to others" }
   fencing: { is: lease, source: "ours: a region server without a ZooKeeper session stops itself" }
   backup-ahead: { is: resyncs, source: "ours: replicas serve the primary's files and have none of their own, so they cannot keep what it has lost" }
+  group-commit: { is: true, source: "FSHLog: one sync releases all handlers whose edits it covers" }
 levels:
   STRONG:
     reads: { level: strong, routing: leader }

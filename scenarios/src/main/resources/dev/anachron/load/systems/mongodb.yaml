@@ -9,6 +9,7 @@ settings:
   heartbeat: { is: 100ms, source: "ours: secondaries wait at the primary's oplog and hear at once what is committed, not with the heartbeats every 2 s; here they hear it with the leader's next message" }
   pre-vote: { is: true, source: "src/mongo/db/repl/README.md, Elections: a dry run comes before the term is raised" }
   check-quorum: { is: true, source: "Manual, Replica set elections: a primary that sees no majority steps down" }
+  group-commit: { is: true, source: "WiredTiger, its storage engine, Commit-level durability: the flushes of threads that commit concurrently are grouped" }
 levels:
   local:
     reads: { level: leader, routing: leader }
@@ -36,7 +37,7 @@ transactions:
   shards: { is: 1, source: "Manual, Replication: a replica set is one group; a sharded cluster has several shards" }
 pacelc: { is: PA/EC, source: "Abadi, Consistency tradeoffs in modern distributed database system design, IEEE Computer, 2012" }
 departures:
-  - { when: { protocol: raft }, is: "Reads see only committed writes here, as with `readConcern: majority`. MongoDB's default, `local`, also sees writes that may be rolled back." }
+  - { when: { protocol: raft }, matters-for: { reads: [local, available], writes: ["w:1"] }, is: "Reads see only committed writes here, as with `readConcern: majority`. MongoDB's default, `local`, also sees writes that may be rolled back. So a client can miss its own `w:1` write here, but not at a healthy MongoDB primary." }
   - { when: { heartbeat: 100ms }, is: "`heartbeat` is 100 ms here, since it announces commits. MongoDB's `heartbeatIntervalMillis` is 2000." }
 left-out:
   - "The differences between the read concerns local, available and majority."

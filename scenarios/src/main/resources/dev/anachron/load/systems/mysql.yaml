@@ -8,6 +8,7 @@ settings:
   failover: { is: none, source: "Reference manual, 19.4.8 Switching sources during failover: an operator promotes a replica" }
   fencing: { is: none, source: "ours: without failover there is no second source" }
   backup-ahead: { is: stops, source: "Error 1236, 'Replica has more GTIDs than the source has': with GTIDs, a source that has lost the end of its binary log refuses the replica" }
+  group-commit: { is: true, source: "sql/binlog.cc, ordered_commit: binary log group commit" }
 options:
   innodb_snapshot_isolation:
     "off": { is: { isolation-settings: {} }, source: "MySQL has no such variable. By default it is off in MariaDB 10.11, and on in 11.8 (MDEV-35124)" }

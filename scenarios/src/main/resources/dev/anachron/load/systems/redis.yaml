@@ -12,6 +12,7 @@ settings:
   count-from-ping: { is: true, source: "sentinel.c, sentinelCheckSubjectivelyDown: the time counts from act_ping_time, the first ping without an answer" }
   tell-after: { is: 10s, source: "sentinel.c, sentinelRefreshInstanceInfo: an old master is converted at an INFO reply when it has been back for four publish periods, 8 s. INFO is asked on its return and then every 10 s" }
   backup-ahead: { is: resyncs, source: "Replication, Safety of replication when master has persistence turned off: replicas copy a master that restarts empty, and so destroy their own data" }
+  group-commit: { is: true, source: "Documentation, Redis persistence: appendfsync always supports group commit" }
 options:
   min-replicas-to-write:
     "0": { is: { settings: { fencing: told } }, source: "redis.conf: the default; a master takes writes without any replica" }

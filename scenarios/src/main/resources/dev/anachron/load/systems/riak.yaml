@@ -19,3 +19,4 @@ departures:
   - { when: { versions: dotted }, is: "Concurrent values are kept here (`versions: dotted`), as in a new bucket type. Riak's default type has `allow_mult = false`, and returns only the latest." }
 left-out:
   - "pr, pw and dw; notfound_ok, with which one empty answer is enough for 'not found'. Data types, strong consistency, virtual nodes."
+  - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."

@@ -30,3 +30,4 @@ left-out:
   - "The commit wait is for transactions over several groups, whose order by real time it keeps: see isolation, with several shards. One group with a lease is linearizable without it, and here only the price is seen. What happens without it shows the scenario lww-clock-skew. The uncertainty is always 7 ms here, there 4 ms on average, so that a write waits 14 ms and there some 8."
   - "Strong reads at any replica that has caught up, exact staleness, splits."
   - "With isolation, a leader that replicates one commit delays the next statements of its other transactions."
+  - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."

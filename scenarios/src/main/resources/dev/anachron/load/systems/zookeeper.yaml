@@ -9,6 +9,7 @@ settings:
   connections: { is: true, source: "Follower.followLeader and LearnerHandler.run: both end when their socket is closed, or when a read takes syncLimit" }
   tick: { is: 2s, source: "zoo_sample.cfg: tickTime=2000. Leader.lead counts its quorum once in a tick; Programmer's guide, ZooKeeper sessions: a session's time-out is between 2 and 20 ticks" }
   finalize-wait: { is: 200ms, source: "FastLeaderElection: finalizeWait is 200 ms" }
+  group-commit: { is: true, source: "SyncRequestProcessor: it batches the requests to do the I/O efficiently" }
 levels:
   read:
     reads: { level: session, retry: 1s }

@@ -250,13 +250,13 @@ class PostedHistoriesTest {
             {:process 0 :type :invoke :f :read :time 5};{:process 0 :type :ok :f :read :value nil :time 4} | 0 | first in line 2, by up to 1ns; the order of the file was taken
             {:index 1 :process 0 :type :ok :f :read :value nil :time 4};{:index 0 :process 0 :type :invoke :f :read :time 5} | 0 | first in line 1, by up to 1ns; the order of :index was taken
             {:process 0 :type :ok :f :write :value 1 :time 5};{:process 1 :type :ok :f :write :value 2 :time 3};{:process 0 :type :ok :f :write :value 3 :time 4} | 3 | first in line 3
-            INFO jepsen.util - 0 :invoke :write 1;INFO jepsen.util - 1 invoke read nil;INFO jepsen.util - 1 OK read nil;INFO end | 0 | 2 lines look like events and were passed over, the first in line 2
-            INFO jepsen.util - 0 :invoke :write 1;INFO my.test - 0 :ok :write 1;INFO end | 0 | Line 2 looks like an event
-            {:process 0 :type :invoke :f :write :value 1};INFO jepsen.util - 0 ok write 1 | 0 | Line 2 looks like an event
+            INFO jepsen.util - 0 :invoke :write 1;INFO jepsen.util - 1 invoke read nil;INFO jepsen.util - 1 OK read nil;INFO end | 3 | 2 lines look like events and were passed over, the first in line 2
+            INFO jepsen.util - 0 :invoke :write 1;INFO my.test - 0 :ok :write 1;INFO end | 3 | Line 2 looks like an event
+            {:process 0 :type :invoke :f :write :value 1};INFO jepsen.util - 0 ok write 1 | 3 | Line 2 looks like an event
             INFO starting;INFO jepsen.util - 1 invoke read nil;INFO end | 2 | :2:1: this line is not an operation as Jepsen prints it
             {:proc 0 :type :ok :f :txn :value [[:w :x 1] [:w :y 1]]}       | 2 | unknown field ':proc'; did you mean ':process'?
             {:process-id 0 :type :ok :f :txn :value [[:w :x 1] [:w :y 1]]} | 2 | unknown field ':process-id'; did you mean ':process'?
-            {:process 0 :type :invoke :f :write :k :x :value 1}            | 0 | The field ':k' in line 1 is ignored; did you mean ':key'?
+            {:process 0 :type :invoke :f :write :k :x :value 1}            | 3 | The field ':k' in line 1 is ignored; did you mean ':key'?
             {:process 0 :type :invoke :f :write :v 1}                      | 2 | is :v meant to be it?
             T1: {:process 0 :type :invoke :f :write :value 1}              | 2 | :1:1: 'T1:' comes before the event
             {:process 0 :type :invoke :f :write :value 1};  T1: {:process 0 :type :ok :f :write :value 1} | 2 | :2:3: 'T1:' comes before the event

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SystemCorrectionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        system: postgresql, nodes: 1, settings: { isolation: read committed }  | PostgreSQL now waits.*
+        system: postgresql, nodes: 1, settings: { isolation: read committed }  | (?s)PostgreSQL now waits.*
         system: spanner, nodes: 3, settings: { isolation: serializable }       | a shard now replicates.*
-        system: postgresql, nodes: 2                                           | ''
-        system: cockroachdb, nodes: 3, settings: { isolation: serializable }   | ''
+        system: postgresql, nodes: 2                                           | writes that wait now share a flush.*
+        system: cockroachdb, nodes: 3, settings: { isolation: serializable }   | writes that wait now share a flush.*
         protocol: transactions, nodes: 2, settings: { serializable-by: snapshots, timestamps: clocks } | ''
         """)
     void aClusterGetsItsOwnCorrections(String cluster, String sentences) throws Exception {

@@ -1,11 +1,12 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Interval;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 
 /**
  * The share of time in which clients were served, or would have been: the mean of the
- * {@link AvailableShare} over the whole run.
+ * {@link AvailableShare} over the measuring window.
  *
  * <p>It is a share of time, not of operations. A client that waits sends fewer operations, so a
  * share of operations would hide the longest outages.
@@ -15,7 +16,7 @@ public final class Availability extends AbstractMeasure {
         super(
                 "availability",
                 "The share of the clients' time, between 0 and 1, in which an operation was answered, or would"
-                        + " have been if the client had asked. Long waits count against it, and so does time without a running node.");
+                        + " have been if the client had asked. Waits beyond the deadline count against it, and so does time without a running node.");
     }
 
     @Override
@@ -30,8 +31,10 @@ public final class Availability extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
+        Interval window = run.load().measuring().window().within(new Interval(0, run.endNanos()));
         return run.history().operations().isEmpty()
                 ? Double.NaN
-                : new AvailableShare(run, client -> true).between(0, Ends.ofRun(run));
+                : new AvailableShare(run, client -> true)
+                        .between(window.fromNanos(), window.toNanos());
     }
 }

@@ -3,11 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Phases.Phase;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +16,6 @@ import java.util.function.Predicate;
  * would have answered, so it does not count while another is in an outage.
  */
 public final class AvailableShare {
-    /** A client is idle in a longer pause, unless it was answered under the same faults before and after it. */
-    static final long PAUSE_NANOS = SimTime.SECOND;
 
     /** The times with an outage, in order. */
     private final List<Dip> dips = new ArrayList<>();
@@ -36,10 +31,10 @@ public final class AvailableShare {
             return;
         }
         List<Change> changes = new ArrayList<>();
-        run.answer(Outages.OPERATIONS).forEach((client, operations) -> {
+        run.byClient().forEach((client, operations) -> {
             if (clients.test(client)) {
-                List<Interval> own = outages.getOrDefault(client, List.of());
-                List<Interval> counted = activeTimes(operations, Phases.of(run), Ends.ofRun(run));
+                List<Interval> own = Outages.of(run).unavailable(client);
+                List<Interval> counted = activeTimes(client, operations, run);
                 counted.addAll(own);
                 add(counted, 1, 0, changes);
                 add(own, 0, 1, changes);
@@ -64,30 +59,23 @@ public final class AvailableShare {
         }
     }
 
-    /** An answer also covers the pauses beside it, but only within its own phase. A single operation shows no activity. */
+    /** The time of its workload, and that between two answers under the same conditions. */
     private static List<Interval> activeTimes(
-            List<Operation> operations, Phases phases, long endNanos) {
-        List<Interval> times = new ArrayList<>();
-        int count = operations.size();
-        for (int i = 0; i < count && count > 1; i++) {
-            Operation one = operations.get(i);
-            if (one.ok()) {
-                Phase phase = phases.get(phases.at(one.returnedNanos()));
-                long before = i == 0 ? 0 : Ends.of(operations.get(i - 1), endNanos);
-                long after = i + 1 == count ? endNanos : operations.get(i + 1).invokedNanos();
-                boolean sameFaults = after - one.returnedNanos() > PAUSE_NANOS
-                        && after < phase.toNanos()
-                        && operations.get(i + 1).ok()
-                        && phase.hasFault();
-                long from = one.invokedNanos() - before > PAUSE_NANOS
-                        ? one.invokedNanos()
-                        : Math.min(one.invokedNanos(), Math.max(before, phase.fromNanos()));
-                long to = after - one.returnedNanos() > PAUSE_NANOS && !sameFaults
-                        ? one.returnedNanos()
-                        : Math.min(after, phase.toNanos());
-                boolean joins = !times.isEmpty() && times.get(times.size() - 1).toNanos() >= from;
-                times.add(new Interval(
-                        joins ? times.remove(times.size() - 1).fromNanos() : from, to));
+            NodeId client, List<Operation> operations, Dossier run) {
+        Interval workload = run.load().client(client).workload();
+        List<Interval> times = new ArrayList<>(List.of(workload));
+        Phases phases = Phases.of(run);
+        for (int i = 1; i < operations.size() && workload.nanos() == 0; i++) {
+            Operation before = operations.get(i - 1);
+            Operation next = operations.get(i);
+            boolean keptAsking =
+                    next.invokedNanos() - before.returnedNanos() <= ClientOutages.PAUSE_NANOS;
+            int phase = phases.at(before.invokedNanos());
+            if (before.ok()
+                    && next.ok()
+                    && phase == phases.at(next.invokedNanos())
+                    && (keptAsking || phases.get(phase).hasFault())) {
+                times.add(new Interval(before.invokedNanos(), next.returnedNanos()));
             }
         }
         return times;

@@ -1,194 +1,250 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Phases.Phase;
-import dev.anachron.check.measure.Phases.Trouble;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outages that one client's operations show. Each includes an operation that failed or {@linkplain LateAnswers waited long}.
- * It extends before and after it while nothing improved: the same faults acted, the same nodes were down, and no new leader was
- * elected. It never includes an answer to this client.
+ * What the requests of one client show about one shard. A {@linkplain Deadline missed} request counts from its call to its
+ * end. The rest of this class decides about the pauses between requests.
  *
- * <p>If the store never answers again and nothing improves, the outage lasts to the end of the run.
+ * <p>A workload's requests are a sample, so each moment of a pause counts like the nearer request. That is right on average
+ * for any rate, but a guess for a single outage. So an outage takes only the part of a pause in which nothing changed.
  */
 final class ClientOutages {
-    private final List<Operation> operations;
-    private final Phases phases;
-    private final LateAnswers late;
-    private final long endNanos;
-    private final long lastAnsweredNanos;
-    private final boolean recorded;
-    private final List<Interval> outages = new ArrayList<>();
+    /** A client that fails again this soon has kept asking. */
+    static final long PAUSE_NANOS = SimTime.SECOND;
 
-    /** The phases within which the store answered this client. */
-    private final BitSet answered = new BitSet();
+    /** A client with a single operation is idle, and must not shorten the outages of others. */
+    private static final Dossier.Question<Long> LAST_ANSWER_NANOS =
+            run -> run.byClient().values().stream()
+                    .filter(own -> own.size() > 1)
+                    .flatMap(List::stream)
+                    .filter(Operation::ok)
+                    .mapToLong(Operation::returnedNanos)
+                    .max()
+                    .orElse(-1);
 
-    /** The troubles of those phases. */
-    private final Set<Trouble> harmless = new LinkedHashSet<>();
+    /** The times without an answer. */
+    final List<Interval> outages = new ArrayList<>();
 
-    /** The time of the client's latest answer so far. */
-    private long answerNanos;
+    /** The parts of a workload's pauses that are nearest to a missed request. */
+    final List<Interval> estimated = new ArrayList<>();
 
-    /** @param lastAnsweredNanos the time of the last answer to any client; -1 without one */
-    ClientOutages(List<Operation> operations, Dossier part, long lastAnsweredNanos) {
-        this.operations = operations;
-        this.phases = Phases.of(part);
-        this.endNanos = Ends.ofRun(part);
-        this.late = new LateAnswers(operations, phases, endNanos);
-        this.lastAnsweredNanos = lastAnsweredNanos;
-        this.recorded = part.clientsOnly();
-        for (Operation operation : operations) {
-            int at = phases.at(operation.invokedNanos());
-            if (operation.ok() && !answered.get(at) && phases.isWithinOne(operation)) {
-                answered.set(at);
-                harmless.addAll(phases.get(at).troubles());
+    private final Dossier part;
+    private final List<Interval> down;
+    private final Interval workload;
+
+    /** Such a client notices nearly every outage, so none stands for others that it did not meet. */
+    private final boolean asksOften;
+
+    /** The phases within which the client was answered in time, so that their conditions explain no outage. */
+    private final BitSet harmless = new BitSet();
+
+    /** A request, or the edge of the run if it has no operation. */
+    private record Request(@Nullable Operation operation, Interval time, boolean missed) {
+        boolean unanswered() {
+            return missed && operation != null && !operation.ok();
+        }
+    }
+
+    /** @param down the times in which no node was up */
+    ClientOutages(NodeId client, List<Operation> operations, List<Interval> down, Dossier part) {
+        this.part = part;
+        this.down = down;
+        this.workload = part.load().client(client).workload();
+        long busyNanos = operations.stream()
+                .mapToLong(one -> workload.overlapNanos(one.invokedNanos(), one.returnedNanos()))
+                .sum();
+        this.asksOften = (workload.nanos() - busyNanos) / Math.max(1, operations.size())
+                < Deadline.nanos(part);
+        if (operations.stream().noneMatch(one -> Deadline.isMissed(one, part))) {
+            return;
+        }
+        List<Request> requests = requests(operations);
+        Phases phases = Phases.of(part);
+        for (Request one : requests) {
+            int at = phases.at(one.time.fromNanos());
+            if (one.operation != null && !one.missed && at == phases.at(one.time.toNanos())) {
+                harmless.set(at);
             }
         }
-    }
-
-    List<Interval> find() {
-        int nextAnswered = 0;
-        for (int i = 0; i < operations.size(); i++) {
-            Operation operation = operations.get(i);
-            while (nextAnswered < i
-                    || (nextAnswered < operations.size()
-                            && !operations.get(nextAnswered).ok())) {
-                nextAnswered++;
+        for (int i = 1; i < requests.size(); i++) {
+            Request before = requests.get(i - 1);
+            Request next = requests.get(i);
+            if (before.missed || next.missed) {
+                pause(before, next);
             }
-            if (showsOutage(operation)) {
-                add(around(
-                        operation,
-                        nextAnswered < operations.size()
-                                ? operations.get(nextAnswered).invokedNanos()
-                                : endNanos));
-            } else if (lastAnsweredNanos < 0 || continuesOutage(operation)) {
-                add(new Interval(operation.invokedNanos(), Ends.of(operation, endNanos)));
+        }
+        outages.removeIf(outage -> outage.nanos() <= 0);
+    }
+
+    /** The requests of an open client overlap. A failed one then ends at the next call, and a late one at a later one's answer. */
+    private List<Request> requests(List<Operation> operations) {
+        long callNanos = part.endNanos();
+        long answerNanos = part.endNanos();
+        List<Request> requests = new ArrayList<>();
+        requests.add(new Request(null, new Interval(callNanos, callNanos), false));
+        for (int i = operations.size() - 1; i >= 0; i--) {
+            Operation one = operations.get(i);
+            boolean missed =
+                    Deadline.isMissed(one, part) || (i > 0 && waitsOn(operations.get(i - 1), one));
+            if (missed || one.ok()) {
+                long toNanos =
+                        Math.min(one.returnedNanos(), one.ok() && missed ? answerNanos : callNanos);
+                Interval time = new Interval(one.invokedNanos(), toNanos);
+                requests.add(new Request(
+                        one, missed && one.ok() ? withoutOwnRetry(time) : time, missed));
+                callNanos = one.invokedNanos();
+                answerNanos = one.ok() ? Math.min(answerNanos, one.returnedNanos()) : answerNanos;
             }
-            answerNanos = operation.ok() ? operation.returnedNanos() : answerNanos;
         }
-        outages.removeIf(outage -> outage.nanos() == 0);
-        return outages;
+        requests.add(new Request(null, new Interval(0, 0), false));
+        Collections.reverse(requests);
+        return requests;
     }
 
-    /** The end of the run may cut off an operation that would have been answered in time. */
-    private boolean showsOutage(Operation operation) {
-        return (!operation.ok() && operation.returnedNanos() != SimTime.NEVER)
-                || late.isLate(operation);
+    /** Whether the request after a failed one was late, or answered only when the trouble had changed. */
+    private boolean waitsOn(Operation before, Operation next) {
+        Phases phases = Phases.of(part);
+        int at = phases.at(next.invokedNanos());
+        return !before.ok()
+                && next.ok()
+                && (next.latencyNanos() >= Deadline.nanos(part)
+                        || (!phases.get(at).troubles().isEmpty()
+                                && phases.at(next.returnedNanos()) > at));
     }
 
-    /** Whether an operation began in an outage, or followed one and had to wait as well. */
-    private boolean continuesOutage(Operation operation) {
-        Interval open = open();
-        int asked = open == null ? 0 : phases.at(operation.invokedNanos());
-        return open != null
-                && (operation.invokedNanos() <= open.toNanos()
-                        || (phases.at(open.toNanos()) == asked
-                                && (phases.at(operation.returnedNanos()) > asked
-                                        || late.isSlow(operation))));
+    /** Whether a phase has a trouble under which the client was not answered just before. */
+    private boolean explains(int at) {
+        Phases phases = Phases.of(part);
+        int before = harmless.previousSetBit(at - 1);
+        Set<Phases.Trouble> known =
+                before < 0 ? Collections.emptySet() : phases.get(before).troubles();
+        return !known.containsAll(phases.get(at).troubles());
     }
 
-    /** The latest outage, unless an answer has ended it. */
-    private @Nullable Interval open() {
-        Interval last = outages.isEmpty() ? null : outages.get(outages.size() - 1);
-        return last != null && last.toNanos() > answerNanos ? last : null;
+    /** After a short fault, a client waits for its own next retry rather than for the store. */
+    private Interval withoutOwnRetry(Interval wait) {
+        Phases phases = Phases.of(part);
+        Interval troubled = wait.within(phases.troubleAround(wait));
+        return troubled.nanos() > 0
+                        && troubled.nanos() < Outages.NOTABLE_NANOS
+                        && wait.nanos() - troubled.nanos() <= Deadline.nanos(part)
+                        && phases.get(phases.at(troubled.toNanos() - 1)).hasFault()
+                ? troubled
+                : wait;
     }
 
-    /** @param nextNanos the call of the client's next operation that was answered */
-    private Interval around(Operation operation, long nextNanos) {
-        Interval wait = late.counted(operation);
-        long from = wait.fromNanos();
-        long to = wait.toNanos();
-        int at = phases.at(from);
-        Phase cause = harmful(at);
-        while (cause.troubles().isEmpty() && cause.toNanos() < to) {
-            cause = harmful(++at);
+    private void pause(Request before, Request next) {
+        Interval pause = new Interval(
+                before.time.toNanos(), Math.max(before.time.toNanos(), next.time.fromNanos()));
+        long forwardNanos =
+                before.unanswered() ? lastsUntil(before, pause, next) : pause.fromNanos();
+        long backNanos = next.missed ? lastsSince(before, pause, next) : pause.toNanos();
+        if (workload.overlapNanos(pause.fromNanos(), pause.toNanos()) > 0) {
+            long middleNanos = before.operation == null
+                    ? pause.fromNanos()
+                    : next.operation == null
+                            ? pause.toNanos()
+                            : pause.fromNanos() + pause.nanos() / 2;
+            estimate(before, new Interval(pause.fromNanos(), middleNanos));
+            estimate(next, new Interval(middleNanos, pause.toNanos()));
+            forwardNanos =
+                    next.missed || asksOften ? forwardNanos : Math.min(forwardNanos, middleNanos);
+            backNanos = before.missed || asksOften ? backNanos : Math.max(backNanos, middleNanos);
         }
-        long sinceNanos = from;
-        long untilNanos = to;
-        if (!cause.troubles().isEmpty()) {
-            sinceNanos = Math.min(from, Math.max(answerNanos, beginning(at, cause)));
-            untilNanos = Math.max(to, Math.min(nextNanos, end(at, cause, nextNanos)));
+        if (before.unanswered()
+                && next.missed
+                && (pause.nanos() <= PAUSE_NANOS || forwardNanos >= backNanos)) {
+            extend(next.time.toNanos());
+            return;
         }
-        if (!operation.ok()
-                && !recorded
-                && lastAnsweredNanos < 0
-                && !phases.get(phases.at(from)).hasFault()) {
-            return new Interval(0, endNanos); // without any answer, and without a fault to blame
+        if (before.unanswered()) {
+            extend(forwardNanos);
         }
-        return new Interval(
-                sinceNanos,
-                neverRecovers(operation, wait)
-                        ? Math.max(
-                                untilNanos, end(phases.at(to), phases.get(phases.at(to)), endNanos))
-                        : untilNanos);
+        if (next.missed) {
+            long sinceNanos = outages.isEmpty()
+                    ? backNanos
+                    : Math.max(backNanos, outages.get(outages.size() - 1).toNanos());
+            outages.add(new Interval(sinceNanos, Math.max(sinceNanos, next.time.toNanos())));
+        }
     }
 
-    /** Whether an operation waited in vain under the latest conditions, and no answer since shows that the store recovered. */
-    private boolean neverRecovers(Operation operation, Interval wait) {
-        long changedNanos = phases.get(phases.at(wait.toNanos())).fromNanos();
-        boolean refusedAtOnce =
-                operation.outcome() == Outcome.FAIL && wait.nanos() < LateAnswers.SHORT_NANOS;
-        boolean hadTime = changedNanos <= wait.fromNanos()
-                || wait.toNanos() - changedNanos >= LateAnswers.LONG_NANOS;
-        return !operation.ok()
-                && !recorded
-                && hadTime
-                && !refusedAtOnce
-                && lastAnsweredNanos < wait.toNanos();
-    }
-
-    /** A phase with the troubles that may explain a failure. Those that were harmless one by one may be harmful together. */
-    private Phase harmful(int at) {
-        Phase phase = phases.get(at);
-        Phase rest = phase.without(harmless);
-        int before = answered.previousSetBit(at);
-        boolean isNew = before < 0 || !phases.get(before).troubles().containsAll(phase.troubles());
-        return rest.troubles().isEmpty() && isNew ? phase : rest;
-    }
-
-    private long beginning(int at, Phase cause) {
-        int first = at;
-        while (first > 0
-                && phases.get(first).fromNanos() > answerNanos
-                && phases.get(first - 1).isNoBetterThan(cause)) {
-            first--;
+    /** The time without a running node is known exactly, and needs no estimate. */
+    private void estimate(Request request, Interval nearest) {
+        if (request.missed
+                && !(asksOften && request.time.nanos() >= Deadline.nanos(part))
+                && !new Interval(request.time.fromNanos(), request.time.fromNanos() + 1)
+                        .overlaps(down)) {
+            estimated.add((asksOften
+                            ? nearest.within(Phases.of(part).troubleAround(request.time))
+                            : nearest)
+                    .within(workload));
         }
-        return phases.get(first).fromNanos();
     }
 
-    private long end(int at, Phase cause, long limitNanos) {
-        int last = at;
-        while (last < phases.count() - 1
-                && phases.get(last).toNanos() < limitNanos
-                && phases.get(last + 1).isNoBetterThan(cause)) {
-            last++;
-        }
-        return phases.get(last).toNanos();
+    private void extend(long toNanos) {
+        Interval last = outages.remove(outages.size() - 1);
+        outages.add(new Interval(last.fromNanos(), Math.max(last.toNanos(), toNanos)));
     }
 
-    /** Joins an outage with the previous one if the client kept asking, or if nothing changed between them. */
-    private void add(Interval next) {
-        Interval open = open();
-        if (open != null
-                && (next.fromNanos() <= open.toNanos() + AvailableShare.PAUSE_NANOS
-                        || phases.at(open.toNanos()) == phases.at(next.fromNanos()))) {
-            outages.set(
-                    outages.size() - 1,
-                    new Interval(
-                            Math.min(open.fromNanos(), next.fromNanos()),
-                            Math.max(open.toNanos(), next.toNanos())));
-        } else {
-            outages.add(next);
+    /** Until something improves, unless the next request shows that these conditions were not the reason. */
+    private long lastsUntil(Request failed, Interval pause, Request next) {
+        Phases phases = Phases.of(part);
+        int at = phases.at(failed.time.fromNanos());
+        while (!explains(at) && phases.get(at).toNanos() < pause.fromNanos()) {
+            at++;
         }
+        Phase cause = phases.get(at);
+        boolean explained = explains(at);
+        while (phases.get(at).toNanos() < pause.toNanos()
+                && phases.get(at + 1).isNoBetterThan(cause)) {
+            at++;
+        }
+        long untilNanos = Math.max(
+                pause.fromNanos(), Math.min(pause.toNanos(), phases.get(at).toNanos()));
+        boolean refuted =
+                next.operation != null && (untilNanos == pause.toNanos() || harmless.get(at));
+        return !next.missed && (refuted || (!explained && !isLast(failed, next)))
+                ? pause.fromNanos()
+                : untilNanos;
+    }
+
+    /** Whether it went unanswered, and no client was answered afterwards. */
+    private boolean isLast(Request failed, Request next) {
+        return next.operation == null
+                && !part.clientsOnly()
+                && failed.time.nanos() >= Deadline.nanos(part)
+                && part.answer(LAST_ANSWER_NANOS) < failed.time.toNanos();
+    }
+
+    /** Since the conditions began, unless the client was answered under them. */
+    private long lastsSince(Request before, Interval pause, Request missed) {
+        Phases phases = Phases.of(part);
+        int at = phases.at(missed.time.fromNanos());
+        Phase cause = phases.get(at);
+        boolean explained = explains(at);
+        while (phases.get(at).fromNanos() > pause.fromNanos()
+                && at > 0
+                && phases.get(at - 1).isNoBetterThan(cause)) {
+            at--;
+        }
+        long sinceNanos = phases.get(at).fromNanos();
+        boolean answered = missed.operation != null
+                && missed.operation.ok()
+                && missed.operation.returnedNanos() < cause.toNanos();
+        return !explained || answered || sinceNanos < before.time.fromNanos()
+                ? pause.toNanos()
+                : Math.max(sinceNanos, pause.fromNanos());
     }
 }

@@ -58,7 +58,8 @@ public final class DoubleClaims implements CountedErrors {
                 free.remove(key);
             } else {
                 Operation looked = free.remove(key); // from now on it knows that the name is taken
-                if (claims(operation, looked != null)) {
+                boolean drawn = run.load().client(operation.client()).blind();
+                if (claims(operation, looked != null && !drawn)) {
                     List<Claim> all = claims.computeIfAbsent(key, unused -> new ArrayList<>());
                     Operation first = created.get(key);
                     if (all.isEmpty() && first != null && !isOfSame(first, operation)) {

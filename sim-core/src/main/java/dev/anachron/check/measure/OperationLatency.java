@@ -1,53 +1,85 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.base.SimTime;
+import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Measure;
-import dev.anachron.history.Operation;
-import java.util.Arrays;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.spi.Spelling;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A percentile of the time from call to return of successful operations, or the mean. Waiting for
- * locks does not count.
+ * A percentile of the time from call to return, or the mean. Waiting for locks does not count.
  *
  * @param reads whether it measures reads; otherwise all operations that may change an object
  * @param percentile the percentile; null for the mean
  */
-public record OperationLatency(boolean reads, @Nullable Percentile percentile) implements Measure {
-    /** Both kinds of operation, five percentiles and the mean each. */
-    public static final List<Measure> ALL = List.of(
-            new OperationLatency(true, Percentile.MAX),
-            new OperationLatency(true, null),
-            new OperationLatency(true, Percentile.P50),
-            new OperationLatency(true, Percentile.P95),
-            new OperationLatency(true, Percentile.P99),
-            new OperationLatency(true, Percentile.P999),
-            new OperationLatency(false, Percentile.MAX),
-            new OperationLatency(false, null),
-            new OperationLatency(false, Percentile.P50),
-            new OperationLatency(false, Percentile.P95),
-            new OperationLatency(false, Percentile.P99),
-            new OperationLatency(false, Percentile.P999));
+public record OperationLatency(
+        boolean reads, Among among, @Nullable Percentile percentile) implements ClientMeasure {
+    /** The requests that count. */
+    public enum Among {
+        ANSWERED,
+        SENT,
+        OFFERED
+    }
 
-    private static final Question<long[]> OF_READS = run -> sorted(run, true);
-    private static final Question<long[]> OF_WRITES = run -> sorted(run, false);
+    /** All that a scenario can name. */
+    public static final List<OperationLatency> EVERY = every();
+
+    /** Those of answered operations. */
+    public static final List<Measure> ALL = List.copyOf(
+            EVERY.stream().filter(one -> one.among == Among.ANSWERED).toList());
+
+    /** The complete percentiles that every run has. */
+    public static final List<Measure> COMPLETE = List.copyOf(EVERY.stream()
+            .filter(one -> one.among != Among.ANSWERED && Percentile.P99.equals(one.percentile))
+            .toList());
+
+    private static List<OperationLatency> every() {
+        List<OperationLatency> all = new ArrayList<>();
+        for (boolean reads : List.of(true, false)) {
+            for (Among among : Among.values()) {
+                all.add(new OperationLatency(reads, among, Percentile.MAX));
+                if (among == Among.ANSWERED) {
+                    all.add(new OperationLatency(reads, among, null));
+                }
+                for (Percentile one :
+                        List.of(Percentile.P50, Percentile.P95, Percentile.P99, Percentile.P999)) {
+                    all.add(new OperationLatency(reads, among, one));
+                }
+            }
+        }
+        return List.copyOf(all);
+    }
+
+    /** The latency of this name, for whichever clients. */
+    public static Optional<OperationLatency> named(String name) {
+        String whole = SelectedMeasure.wholeOf(name);
+        return EVERY.stream().filter(one -> one.name().equals(whole)).findFirst();
+    }
 
     @Override
     public String name() {
         return "latency." + (reads ? "read." : "write.")
+                + (among == Among.ANSWERED ? "" : Spelling.of(among) + ".")
                 + (percentile == null ? "mean" : percentile.text());
     }
 
     @Override
     public String summary() {
         String which = percentile == null ? "The mean" : percentile.words();
-        return which + " of the latency of " + (reads ? "reads" : "writes")
-                + " that ended well, in milliseconds"
-                + (percentile == null ? "." : " (nearest rank).");
+        String counted = switch (among) {
+            case ANSWERED -> " that ended well";
+            case SENT -> " that were sent";
+            case OFFERED -> " that were due, with estimates for skipped ones";
+        };
+        return which + " of the latency of " + (reads ? "reads" : "writes") + counted
+                + ", in milliseconds" + (percentile == null ? "." : " (nearest rank).")
+                + (among == Among.ANSWERED ? "" : " It is infinite if that request got no answer.");
     }
 
     @Override
@@ -56,27 +88,17 @@ public record OperationLatency(boolean reads, @Nullable Percentile percentile) i
     }
 
     @Override
-    public double measure(Dossier run) {
-        long[] nanos = run.answer(reads ? OF_READS : OF_WRITES);
-        if (percentile != null) {
-            return percentile.ofSortedNanos(nanos);
+    public double measure(Dossier run, String clients) {
+        RequestAccount account = RequestAccount.of(run, reads, clients);
+        Quantiles counted = switch (among) {
+            case ANSWERED -> account.sent().answered();
+            case SENT -> account.sent();
+            case OFFERED -> account.due();
+        };
+        if (percentile == null || counted.count() == 0) {
+            return counted.meanMillis();
         }
-        long sum = LongStream.of(nanos).sum();
-        return nanos.length == 0 ? Double.NaN : SimTime.toMillis(sum) / nanos.length;
-    }
-
-    private static long[] sorted(Dossier run, boolean reads) {
-        List<Operation> operations = run.history().operations();
-        long[] nanos = new long[operations.size()];
-        int count = 0;
-        for (Operation operation : operations) {
-            if (operation.ok()
-                    && operation.isRead() == reads
-                    && !operation.command().locks()) {
-                nanos[count++] = operation.latencyNanos();
-            }
-        }
-        Arrays.sort(nanos, 0, count);
-        return Arrays.copyOf(nanos, count);
+        Quantiles.Sample sample = counted.at(percentile.perMille() / 10.0);
+        return sample.over() ? Double.POSITIVE_INFINITY : sample.millis();
     }
 }

@@ -1,14 +1,14 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.BinarySearch;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
-import dev.anachron.history.Operation;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
 /** Divides a run into phases in which nothing changed that decides whether its store can answer. */
 final class Phases {
     private static final Question<Phases> QUESTION =
-            run -> new Phases(run.timeline(), Math.max(1, Ends.ofRun(run)));
+            run -> new Phases(run.timeline(), Math.max(1, run.endNanos()));
 
     private final List<Phase> all = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
@@ -49,12 +49,6 @@ final class Phases {
      * @param elections the number of leaders elected so far
      */
     record Phase(long fromNanos, long toNanos, Set<Trouble> troubles, int elections) {
-        /** This phase without some troubles that make no difference. */
-        Phase without(Set<Trouble> harmless) {
-            Set<Trouble> left = new LinkedHashSet<>(troubles);
-            left.removeAll(harmless);
-            return new Phase(fromNanos, toNanos, left, elections);
-        }
 
         boolean hasFault() {
             return troubles.stream().anyMatch(trouble -> !(trouble instanceof Trouble.NoLeader));
@@ -144,8 +138,23 @@ final class Phases {
         return found;
     }
 
-    /** Whether nothing changed during an operation. */
-    boolean isWithinOne(Operation operation) {
-        return at(operation.invokedNanos()) == at(operation.returnedNanos());
+    /** The edges of the trouble that a time meets, as far as they are in or next to its phases. */
+    Interval troubleAround(Interval time) {
+        int first = at(time.fromNanos());
+        int last = at(Math.max(time.fromNanos(), time.toNanos() - 1));
+        if (first == last && !isTroubled(first)) {
+            return new Interval(0, SimTime.NEVER);
+        }
+        long fromNanos = !isTroubled(first)
+                ? get(first).toNanos()
+                : isTroubled(first - 1) ? 0 : get(first).fromNanos();
+        long toNanos = !isTroubled(last)
+                ? get(last).fromNanos()
+                : isTroubled(last + 1) ? SimTime.NEVER : get(last).toNanos();
+        return new Interval(fromNanos, toNanos);
+    }
+
+    private boolean isTroubled(int number) {
+        return number >= 0 && number < all.size() && !get(number).troubles().isEmpty();
     }
 }

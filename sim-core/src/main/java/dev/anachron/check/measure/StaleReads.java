@@ -1,6 +1,7 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
+import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
@@ -9,7 +10,7 @@ import dev.anachron.check.staleness.Staleness;
  * How many reads were stale: a newer write had been committed or acknowledged when they began. While a
  * committed write is not yet acknowledged, linearizability allows the older value.
  */
-public final class StaleReads extends AbstractMeasure {
+public final class StaleReads extends AbstractMeasure implements ClientMeasure {
     public StaleReads() {
         super(
                 "stale-reads",
@@ -20,11 +21,13 @@ public final class StaleReads extends AbstractMeasure {
     }
 
     @Override
-    public double measure(Dossier run) {
+    public double measure(Dossier run, String clients) {
         int stale = 0;
-        for (ReadStaleness read : Staleness.of(run)) {
+        for (ReadStaleness read : Staleness.measured(run, clients)) {
             stale += read.stale() ? 1 : 0;
         }
-        return Staleness.isKnown(run) ? stale : Double.NaN;
+        boolean noneSelected =
+                Staleness.measured(run, clients).isEmpty() && !Staleness.of(run).isEmpty();
+        return Staleness.isKnown(run) && !noneSelected ? stale : Double.NaN;
     }
 }

@@ -1,12 +1,13 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
+import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
 /** How far behind the worst read was, in writes. */
-public final class StaleVersions extends AbstractMeasure {
+public final class StaleVersions extends AbstractMeasure implements ClientMeasure {
     public StaleVersions() {
         super(
                 "staleness.versions.max",
@@ -14,11 +15,11 @@ public final class StaleVersions extends AbstractMeasure {
     }
 
     @Override
-    public double measure(Dossier run) {
+    public double measure(Dossier run, String clients) {
         int most = 0;
-        for (ReadStaleness read : Staleness.of(run)) {
+        for (ReadStaleness read : Staleness.measured(run, clients)) {
             most = Math.max(most, read.missedWrites());
         }
-        return Staleness.of(run).isEmpty() ? Double.NaN : most;
+        return Staleness.measured(run, clients).isEmpty() ? Double.NaN : most;
     }
 }

@@ -1,13 +1,12 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
-
 import java.util.List;
 
 /**
@@ -16,13 +15,11 @@ import java.util.List;
  *
  * @param percentile the percentile
  */
-public record StalenessTime(Percentile percentile) implements Measure {
+public record StalenessTime(Percentile percentile) implements ClientMeasure {
     public static final List<Measure> ALL = List.of(
             new StalenessTime(Percentile.MAX),
             new StalenessTime(Percentile.P50),
             new StalenessTime(Percentile.P99));
-
-    private static final Question<long[]> SORTED = StalenessTime::sorted;
 
     @Override
     public String name() {
@@ -42,17 +39,17 @@ public record StalenessTime(Percentile percentile) implements Measure {
     }
 
     @Override
-    public double measure(Dossier run) {
-        long[] stale = run.answer(SORTED);
-        return stale.length == 0 && !Staleness.of(run).isEmpty()
+    public double measure(Dossier run, String clients) {
+        long[] stale = sorted(run, clients);
+        return stale.length == 0 && !Staleness.measured(run, clients).isEmpty()
                 ? 0
                 : percentile.ofSortedNanos(stale);
     }
 
     /** The stale read that has this staleness; none if no read was stale. */
-    public List<Evidence> example(Dossier run) {
-        double millis = measure(run);
-        return Staleness.of(run).stream()
+    public List<Evidence> example(Dossier run, String clients) {
+        double millis = measure(run, clients);
+        return Staleness.measured(run, clients).stream()
                 .filter(one -> one.stale() && SimTime.toMillis(one.staleNanos()) == millis)
                 .limit(1)
                 .map(one -> new Evidence(
@@ -60,8 +57,8 @@ public record StalenessTime(Percentile percentile) implements Measure {
                 .toList();
     }
 
-    private static long[] sorted(Dossier run) {
-        return Staleness.of(run).stream()
+    private static long[] sorted(Dossier run, String clients) {
+        return Staleness.measured(run, clients).stream()
                 .filter(ReadStaleness::stale)
                 .mapToLong(ReadStaleness::staleNanos)
                 .sorted()

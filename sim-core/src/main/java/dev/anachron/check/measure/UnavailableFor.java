@@ -5,7 +5,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-
 import java.util.List;
 import java.util.Map;
 
@@ -31,7 +30,8 @@ public final class UnavailableFor extends AbstractMeasure {
                 ? Double.NaN
                 : SimTime.toMillis(waits.values().stream()
                         .flatMap(List::stream)
-                        .mapToLong(Interval::nanos)
+                        .mapToLong(outage ->
+                                outage.within(run.load().measuring().window()).nanos())
                         .max()
                         .orElse(0));
     }

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
@@ -14,7 +15,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +26,9 @@ public final class Waits {
     private static final String TERMINATION = "termination";
     private static final List<String> ABOUT_ANSWERS =
             List.of("availability", "unavailable-for", "elections", TERMINATION);
-    /** The latency measures that a few long waits decide. */
-    private static final Pattern LONGEST_WAITS = Pattern.compile("latency\\..*\\.(p9.*|max)");
+
+    /** A mean is high because of the slower operations. */
+    private static final double MEAN_QUANTILE = 0.9;
 
     private Waits() {}
 
@@ -47,8 +48,7 @@ public final class Waits {
 
     /** Whether a measure or checker is about clients that wait for answers. */
     public static boolean isAbout(String subject) {
-        return isAboutLongWaits(subject)
-                || (isLatency(subject) && (subject.endsWith(".p50") || subject.endsWith(".mean")));
+        return isAboutLongWaits(subject) || isLatency(subject);
     }
 
     /** Whether the story is about one slow operation. */
@@ -58,7 +58,8 @@ public final class Waits {
 
     /** Whether a few long waits decide a measure or checker. */
     public static boolean isAboutLongWaits(String subject) {
-        return ABOUT_ANSWERS.contains(subject) || LONGEST_WAITS.matcher(subject).matches();
+        return ABOUT_ANSWERS.contains(subject)
+                || (isLatency(subject) && quantile(subject) > MEAN_QUANTILE);
     }
 
     /** The longest wait; 0 if there was none. */
@@ -81,7 +82,7 @@ public final class Waits {
         boolean always = subject.equals("elections") || (!isLatency(subject) && hasOutage(part));
         return waits(subject, part).stream()
                 .anyMatch(wait -> always
-                        || wait.nanos() >= LateAnswers.LONG_NANOS
+                        || wait.nanos() >= Outages.NOTABLE_NANOS
                         || (isLatency(subject)
                                 && part.timeline().faults().stream()
                                         .anyMatch(strike ->
@@ -146,8 +147,12 @@ public final class Waits {
         if (!isLatency(subject)) {
             Outages.of(part).byClient().forEach((client, outages) -> {
                 for (Interval outage : betweenAnswers(outages, client, part)) {
-                    waits.add(new Wait(
-                            client, request(subject, client, outage, part), outage.toNanos()));
+                    if (subject.equals(TERMINATION)
+                            || !part.load().measuring().hasWindow()
+                            || outage.within(part.load().measuring().window()).nanos() > 0) {
+                        waits.add(new Wait(
+                                client, request(subject, client, outage, part), outage.toNanos()));
+                    }
                 }
             });
         }
@@ -164,7 +169,7 @@ public final class Waits {
             List<Interval> outages, NodeId client, Dossier part) {
         List<Operation> answered = outages.isEmpty()
                 ? List.of()
-                : part.history().operations().stream()
+                : part.byClient().getOrDefault(client, List.of()).stream()
                         .filter(one -> one.ok() && one.client().equals(client))
                         .toList();
         List<Interval> waits = new ArrayList<>();
@@ -201,18 +206,39 @@ public final class Waits {
                 .orElse(outage.fromNanos());
     }
 
-    /** The answer that took longest, or the one at the percentile that is measured. */
+    /** The answer that took longest, or the one at the percentile that is shown. */
     private static Optional<Wait> slowest(String subject, Dossier part) {
-        List<Operation> answered = part.history().operations().stream()
-                .filter(Operation::ok)
-                .filter(o -> !subject.startsWith("latency.write") || !o.isRead())
-                .filter(o -> !subject.startsWith("latency.read") || o.isRead())
-                .sorted(Comparator.comparingLong(Operation::latencyNanos))
-                .toList();
-        return answered.stream()
-                .skip(Math.max(0, (long) Math.ceil(quantile(subject) * answered.size()) - 1))
-                .findFirst()
+        Stream<Operation> answered = isLatency(subject)
+                ? ShownLatency.of(subject, part).stream()
+                        .flatMap(shown -> upToPercentile(shown, subject))
+                : part.history().operations().stream()
+                        .filter(Operation::ok)
+                        .sorted(Comparator.comparingLong(Operation::latencyNanos));
+        return answered.reduce((faster, slower) -> slower)
                 .map(o -> new Wait(o.client(), o.invokedNanos(), o.returnedNanos()));
+    }
+
+    /** If skipped requests decide the percentile, the longest wait is their reason. */
+    private static Stream<Operation> upToPercentile(ShownLatency shown, String subject) {
+        RequestAccount account = shown.account();
+        boolean skipped = shown.withSkipped().isPresent()
+                || (shown.measure().among() == OperationLatency.Among.OFFERED
+                        && account.omissionHidesTail());
+        long counted = shown.measure().percentile() == null
+                ? account.answered().size()
+                : account.sent().count();
+        long rank = skipped
+                ? account.sent().count()
+                : (long) Math.ceil(quantile(subject) * counted - 1e-9);
+        Stream<Operation> sorted = account.answered().stream()
+                .sorted(Comparator.comparingLong(Operation::latencyNanos));
+        if (rank <= account.answered().size()) {
+            return sorted.limit(rank);
+        }
+        // A quick answer would explain nothing about a percentile that got none.
+        return sorted.limit(
+                        (long) Math.ceil(quantile(subject) * account.answered().size() - 1e-9))
+                .filter(one -> one.latencyNanos() >= Outages.NOTABLE_NANOS);
     }
 
     /** The time from the first leader to the last one. */
@@ -227,12 +253,11 @@ public final class Waits {
                         elected.get(elected.size() - 1).atNanos()));
     }
 
-    /** A mean is high because of the slower operations. */
     private static double quantile(String subject) {
-        int percentile = subject.lastIndexOf(".p");
-        if (percentile < 0) {
-            return subject.endsWith(".mean") ? 0.9 : 1;
-        }
-        return Double.parseDouble("0." + subject.substring(percentile + 2).replace(".", ""));
+        return OperationLatency.named(subject)
+                .map(one -> one.percentile() == null
+                        ? MEAN_QUANTILE
+                        : one.percentile().perMille() / 1000.0)
+                .orElse(1.0);
     }
 }

@@ -1,10 +1,10 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
-
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param versions the number k, including the newest version
  */
-public record WithinVersions(int versions) implements Measure {
+public record WithinVersions(int versions) implements ClientMeasure {
     public static final List<Measure> ALL = List.of(
             new WithinVersions(1),
             new WithinVersions(2),
@@ -47,8 +47,8 @@ public record WithinVersions(int versions) implements Measure {
     }
 
     @Override
-    public double measure(Dossier run) {
-        List<ReadStaleness> reads = Staleness.of(run);
+    public double measure(Dossier run, String clients) {
+        List<ReadStaleness> reads = Staleness.measured(run, clients);
         int within = 0;
         for (ReadStaleness read : reads) {
             within += read.missedWrites() < versions ? 1 : 0;

@@ -33,22 +33,22 @@ public record WriteOutage(NodeId client, Interval time) {
         List<Operation> all = part.history().operations().stream()
                 .filter(one -> !one.command().locks())
                 .toList();
-        return Outages.among(
-                        Outages.byClient(
-                                all.stream().filter(WriteOutage::writes).toList()),
-                        part)
-                .entrySet()
-                .stream()
-                .flatMap(client -> client.getValue().stream()
-                        .filter(time -> time.nanos() >= LateAnswers.LONG_NANOS)
-                        .map(time -> new WriteOutage(client.getKey(), time)))
-                .filter(one -> one.hasReads(all));
+        return new Outages(
+                        List.of(part),
+                        same -> same.history()
+                                .with(all.stream().filter(WriteOutage::writes).toList())
+                                .byClient())
+                .byClient().entrySet().stream()
+                        .flatMap(client -> client.getValue().stream()
+                                .filter(time -> time.nanos() >= Outages.NOTABLE_NANOS)
+                                .map(time -> new WriteOutage(client.getKey(), time)))
+                        .filter(one -> one.hasReads(all));
     }
 
     /** The reads of other clients count only if no client could write, since they may be on another side of a partition. */
     private boolean hasReads(List<Operation> all) {
         // Clients notice the end of any outage at slightly different times.
-        long untilNanos = time.toNanos() - Math.min(time.nanos() / 2, LateAnswers.LONG_NANOS);
+        long untilNanos = time.toNanos() - Math.min(time.nanos() / 2, Outages.NOTABLE_NANOS);
         List<Operation> answered = all
                 .subList(
                         firstIndex(all, one -> one.invokedNanos() >= time.fromNanos()),
@@ -59,8 +59,8 @@ public record WriteOutage(NodeId client, Interval time) {
         boolean othersWrote = answered.stream().anyMatch(WriteOutage::writes);
         return answered.stream()
                 .anyMatch(one -> !writes(one)
-                        && one.latencyNanos() < LateAnswers.LONG_NANOS
-                        && (!othersWrote || one.client().equals(client)));
+                        && one.latencyNanos() < Outages.NOTABLE_NANOS
+                        && (!othersWrote || one.client().owner().equals(client)));
     }
 
     private static boolean writes(Operation operation) {

@@ -1,5 +1,7 @@
 package dev.anachron.check.staleness;
 
+import dev.anachron.base.Measuring;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
@@ -10,10 +12,10 @@ import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * How stale reads were. The {@linkplain ObservedStaleness history} gives the least staleness, and versions may add to it.
@@ -35,6 +37,19 @@ public final class Staleness {
      */
     public static List<ReadStaleness> of(Dossier run) {
         return run.answer(QUESTION);
+    }
+
+    /** Those that began in the measuring window, of the client, group or region of this name; of all if it is empty. */
+    public static List<ReadStaleness> measured(Dossier run, String name) {
+        Measuring measuring = run.load().measuring();
+        if (name.isEmpty() && !measuring.hasWindow()) {
+            return of(run);
+        }
+        Predicate<NodeId> clients = measuring.clients(name);
+        return of(run).stream()
+                .filter(one -> measuring.window().contains(one.read().invokedNanos())
+                        && clients.test(one.read().client()))
+                .toList();
     }
 
     /** Whether the stale reads can be counted. */

@@ -5,6 +5,7 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Operations;
+import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
@@ -31,7 +32,6 @@ import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +49,16 @@ final class LimitStories {
     static List<Claim> of(String measure, Dossier run, Causes causes) {
         StoryBuilder story = new StoryBuilder(run, causes);
         Stream<Operation> operations = run.history().operations().stream();
-        int dot = measure.indexOf('.');
-        return switch (dot < 0 ? measure : measure.substring(0, dot)) {
-            case "stale-reads", "staleness", "within-versions", "fresh-at", "fresh-after" ->
-                ofExample(stalest(run), measure, story);
+        String whole = SelectedMeasure.wholeOf(measure);
+        int dot = whole.indexOf('.');
+        return switch (dot < 0 ? whole : whole.substring(0, dot)) {
+            case "stale-reads",
+                    "stale-share",
+                    "staleness",
+                    "within-versions",
+                    "fresh-at",
+                    "fresh-after" ->
+                ofExample(stalest(run, SelectedMeasure.clientsOf(measure)), measure, story);
             case "siblings" ->
                 ofExample(
                         operations
@@ -84,8 +90,8 @@ final class LimitStories {
         };
     }
 
-    private static Optional<Operation> stalest(Dossier run) {
-        return Staleness.of(run).stream()
+    private static Optional<Operation> stalest(Dossier run, String clients) {
+        return Staleness.measured(run, clients).stream()
                 .filter(ReadStaleness::stale)
                 .max(Comparator.comparingInt(ReadStaleness::missedWrites)
                         .thenComparingLong(ReadStaleness::staleNanos))

@@ -2,6 +2,7 @@ package dev.anachron.protocol.paxos;
 
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -14,7 +15,6 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
-
 import java.util.List;
 
 /** Paxos as scenarios name it. */
@@ -47,7 +47,8 @@ public final class PaxosProtocol implements Protocol {
             Setting.names(
                     "bugs",
                     Spelling.all(Bug.values()),
-                    "Rules of the paper to break, for scenarios that show why they are needed."));
+                    "Rules of the paper to break, for scenarios that show why they are needed."),
+            GroupCommit.SETTING);
 
     @Override
     public String name() {

@@ -3,6 +3,7 @@ package dev.anachron.protocol.pbft;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -13,7 +14,6 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-
 import java.util.List;
 
 /** PBFT, with its settings in scenarios. */
@@ -32,7 +32,8 @@ public final class PbftProtocol implements Protocol {
             Setting.names(
                     "bugs",
                     Spelling.all(Bug.values()),
-                    "Rules of the paper to break, for scenarios that show why they are needed."));
+                    "Rules of the paper to break, for scenarios that show why they are needed."),
+            GroupCommit.SETTING);
 
     @Override
     public String name() {

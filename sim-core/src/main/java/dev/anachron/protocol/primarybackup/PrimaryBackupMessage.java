@@ -37,6 +37,18 @@ sealed interface PrimaryBackupMessage extends Message {
             return previous.position() + entries.size();
         }
 
+        /** One message with the entries of both; null unless the other one continues this one. */
+        @Nullable
+        Replicate followedBy(Replicate next) {
+            if (next.epoch != epoch || next.previous.position() != lastPosition()) {
+                return null;
+            }
+            List<Entry> both = new ArrayList<>(entries);
+            both.addAll(next.entries);
+            return new Replicate(
+                    epoch, sender, previous, previousAuthor, both, next.done, next.sentNanos);
+        }
+
         @Override
         public Message forged(RandomStream random) {
             List<Entry> others = new ArrayList<>(entries);

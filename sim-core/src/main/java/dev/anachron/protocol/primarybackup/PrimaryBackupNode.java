@@ -26,6 +26,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
+import org.jspecify.annotations.Nullable;
 
 /** A node: passes each message and timer to the part of the protocol that handles it. */
 final class PrimaryBackupNode implements Node {
@@ -117,5 +118,12 @@ final class PrimaryBackupNode implements Node {
     @Override
     public NodeState state() {
         return new StateReport(replica).state();
+    }
+
+    @Override
+    public @Nullable Message combine(Message first, Message second) {
+        return first instanceof Replicate one && second instanceof Replicate next
+                ? one.followedBy(next)
+                : null;
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -132,7 +133,8 @@ public final class PrimaryBackupProtocol implements Protocol {
                             "bugs",
                             Spelling.all(Bug.values()),
                             "Rules to break, for scenarios that show why they are needed.")
-                    .eachNeeding(Bug.values(), PrimaryBackupProtocol::requirement));
+                    .eachNeeding(Bug.values(), PrimaryBackupProtocol::requirement),
+            GroupCommit.SETTING);
 
     /** The setting in whose rules a bug is; null if they always apply. */
     private static @Nullable Requirement requirement(Bug bug) {

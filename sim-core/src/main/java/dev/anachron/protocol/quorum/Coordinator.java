@@ -22,7 +22,6 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
-
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -225,7 +224,10 @@ final class Coordinator {
      * already.
      */
     private void writeBack(Round round, Cell result, Outbox out) {
-        beginToWrite(round, result);
+        Need need = beginToWrite(round, result);
+        if (round.readsOnly()) {
+            round.replicas = need.whoCount(round.replicas); // a local read repairs no other region
+        }
         round.cells.forEach((node, cell) -> {
             if (!result.isNewerThan(cell)) {
                 round.acknowledged.add(node);

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -15,7 +16,6 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-
 import java.util.List;
 
 /** A store without a leader, with N, R and W. */
@@ -198,7 +198,8 @@ public final class QuorumProtocol implements Protocol {
                             "0ms",
                             "No new hints are kept for a replica while its oldest one is older than this;"
                                     + " 0ms for no limit.")
-                    .needing(Requirement.flag("hints").or(Requirement.flag("sloppy"))));
+                    .needing(Requirement.flag("hints").or(Requirement.flag("sloppy"))),
+            GroupCommit.SETTING);
 
     @Override
     public String name() {

@@ -7,7 +7,6 @@ import dev.anachron.protocol.raft.RaftMessage.AppendReply;
 import dev.anachron.protocol.raft.RaftMessage.InstallSnapshot;
 import dev.anachron.protocol.raft.RaftTimer.Heartbeat;
 import dev.anachron.spi.Outbox;
-
 import java.util.List;
 
 /**
@@ -87,7 +86,7 @@ final class Broadcasts {
         out.send(follower, new InstallSnapshot(server.currentTerm(), server.snapshot(), round));
     }
 
-    /** With pipelining the leader does not wait for an answer before it sends more (dissertation, section 10.2.2). */
+    /** With pipelining the leader assumes that the entries arrive, and does not repeat them (dissertation, section 10.2.2). */
     private void send(Leader.Progress progress, AppendEntries append, Outbox out) {
         if (server.settings.pipelining()) {
             progress.nextIndex = append.lastNewIndex() + 1;

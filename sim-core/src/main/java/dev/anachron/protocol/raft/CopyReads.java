@@ -9,7 +9,6 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.internal.RuleLog;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +35,9 @@ final class CopyReads {
     }
 
     void onRead(Request request, Outbox out) {
-        if (isLost(request.atLeast())) {
+        if (server.awaitsContact && request.level().equals(ConsistencyLevel.EVENTUAL)) {
+            server.redirect(request, out); // Consul, rpc.go: canServeReadRequest
+        } else if (isLost(request.atLeast())) {
             out.reply(
                     request,
                     new Response.Lost(request.serial(), request.attempt(), request.atLeast()));

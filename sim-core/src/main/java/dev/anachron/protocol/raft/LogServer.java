@@ -5,6 +5,7 @@ import dev.anachron.base.Version;
 import dev.anachron.protocol.raft.LogEntry.Records;
 import dev.anachron.spi.Administer;
 import dev.anachron.spi.Durable;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
@@ -49,7 +50,9 @@ public final class LogServer implements ReplicatedLog {
         all.put("check-quorum", true);
         all.put("snapshot-every", 0L);
         all.put("members", 0L);
-        all.put("entries-per-message", 64L);
+        all.put(
+                GroupCommit.SETTING.name(),
+                given.has(GroupCommit.SETTING.name()) && given.flag(GroupCommit.SETTING.name()));
         all.put("pipelining", false);
         all.put("reads", "log");
         all.put("lease-clock", "monotonic");
@@ -138,5 +141,10 @@ public final class LogServer implements ReplicatedLog {
     @Override
     public NodeState state() {
         return raft.state();
+    }
+
+    @Override
+    public @Nullable Message combine(Message first, Message second) {
+        return raft.combine(first, second);
     }
 }

@@ -33,6 +33,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Raft server: passes each message and timer to the part of the protocol that handles it. In all parts, section
@@ -128,6 +129,11 @@ final class RaftNode implements Node {
         return instruction instanceof TransferLeadership to
                 ? transfer.isPossible(to)
                 : membership.isPossible(instruction);
+    }
+
+    @Override
+    public @Nullable Message combine(Message first, Message second) {
+        return Batching.combine(first, second, server.settings.entriesAtMost());
     }
 
     Server server() {

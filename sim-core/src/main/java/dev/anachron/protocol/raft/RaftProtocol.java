@@ -4,6 +4,7 @@ import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Raft, with its settings in scenarios. */
 public final class RaftProtocol implements Protocol {
+    /** The default of {@code entries-per-message} without group commit. */
+    public static final int ENTRIES_PER_MESSAGE = 64;
+
     private static final List<Setting> SETTINGS = List.of(
             Setting.range(
                     "election-timeout",
@@ -104,15 +108,15 @@ public final class RaftProtocol implements Protocol {
                             + " state. It keeps the lease all the time. With 0 the leader serves clients."),
             Setting.number(
                             "entries-per-message",
-                            "64",
-                            "The largest number of entries in one AppendEntries.")
+                            "",
+                            "The largest number of entries in one AppendEntries. Default: 64, or 4096 with group-commit.")
                     .free("1", "2")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
                             "pipelining",
                             "false",
-                            "Whether a leader sends more entries before the last ones are acknowledged. For links that keep"
-                                    + " the order of messages.")
+                            "Whether a leader sends each entry only once, which suits links that keep the order of messages."
+                                    + " Otherwise every message repeats the unacknowledged entries. A new entry leaves at once in both cases.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
                     "reads",
@@ -169,6 +173,11 @@ public final class RaftProtocol implements Protocol {
                     .needing(Requirement.level(ConsistencyLevel.SESSION)
                             .or(Requirement.level(ConsistencyLevel.BOUNDED))),
             Setting.flag(
+                            "read-after-contact",
+                            "false",
+                            "Whether a server refuses reads of its own copy until it has heard a leader since its start.")
+                    .needing(Requirement.level(ConsistencyLevel.EVENTUAL)),
+            Setting.flag(
                     "commit-wait",
                     "false",
                     "Whether a leader waits until a command's timestamp is past on every clock before it executes the"
@@ -178,7 +187,8 @@ public final class RaftProtocol implements Protocol {
                             "bugs",
                             Spelling.all(Bug.values()),
                             "Rules of the paper to break, for scenarios that show why they are needed.")
-                    .eachNeeding(Bug.values(), RaftProtocol::requirement));
+                    .eachNeeding(Bug.values(), RaftProtocol::requirement),
+            GroupCommit.SETTING);
 
     /** The part of Raft in which a bug is; null if it is always in use. */
     private static @Nullable Requirement requirement(Bug bug) {

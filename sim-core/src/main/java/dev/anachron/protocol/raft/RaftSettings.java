@@ -1,9 +1,9 @@
 package dev.anachron.protocol.raft;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
-
 import java.util.List;
 import java.util.Set;
 
@@ -27,7 +27,7 @@ import java.util.Set;
  * @param preferred the number of the member that should lead, from 1; 0 for none
  * @param leaseholder the number of the node that serves clients, from 1; 0 for the leader
  * @param entriesAtMost the greatest number of entries in one AppendEntries
- * @param pipelining whether a leader sends more entries before the earlier ones are acknowledged
+ * @param pipelining whether a leader leaves out the entries that it has sent before
  * @param reads how strong reads are answered
  * @param leaseByWallClock whether the leader measures its lease by its wall clock, which may be set
  * @param clockDriftBound the greatest drift that the lease allows for, as a fraction
@@ -36,6 +36,7 @@ import java.util.Set;
  * @param maxStalenessNanos the greatest age of the answer to a bounded read
  * @param closedLagNanos how far in the past a follower answers bounded reads
  * @param sessionWaitNanos the time for which a server that is behind keeps a read
+ * @param readAfterContact whether a server refuses eventual reads until it has heard a leader
  * @param commitWait whether a leader executes a command only when the time of its entry is
  *     certainly past
  * @param bugs the broken rules
@@ -68,11 +69,14 @@ record RaftSettings(
         long maxStalenessNanos,
         long closedLagNanos,
         long sessionWaitNanos,
+        boolean readAfterContact,
         boolean commitWait,
         Set<Bug> bugs) {
 
     static RaftSettings of(Settings settings) {
         Settings.Range election = settings.range("election-timeout");
+        boolean groups = settings.has(GroupCommit.SETTING.name())
+                && settings.flag(GroupCommit.SETTING.name());
         return new RaftSettings(
                 election.lowNanos(),
                 election.highNanos(),
@@ -91,7 +95,11 @@ record RaftSettings(
                         && settings.choice("membership-change").equals("joint"),
                 settings.number("preferred", 0),
                 settings.number("leaseholder", 0),
-                (int) Math.max(1, settings.number("entries-per-message")),
+                (int) Math.max(
+                        1,
+                        settings.number(
+                                "entries-per-message",
+                                groups ? 4096 : RaftProtocol.ENTRIES_PER_MESSAGE)),
                 settings.flag("pipelining"),
                 Spelling.constant(ReadMode.class, settings.choice("reads")),
                 settings.choice("lease-clock").equals("wall"),
@@ -102,6 +110,7 @@ record RaftSettings(
                 settings.duration("max-staleness"),
                 settings.duration("closed-lag", 0),
                 settings.duration("session-wait"),
+                settings.has("read-after-contact") && settings.flag("read-after-contact"),
                 settings.flag("commit-wait"),
                 Spelling.constants(Bug.class, settings.names("bugs")));
     }

@@ -57,6 +57,9 @@ final class Server {
 
     private Role role = new Follower(null);
 
+    /** Whether it refuses eventual reads, since it has neither heard nor been a leader since its start. */
+    boolean awaitsContact;
+
     /** Until this moment of its own clock it believes that the last leader is alive. */
     private long loyalUntilNanos = Long.MIN_VALUE;
     /** Changes that are saved late: {@link Bug#ACKNOWLEDGE_BEFORE_SAVING}. */
@@ -66,6 +69,7 @@ final class Server {
         this.context = context;
         this.settings = RaftSettings.of(context.settings());
         this.rules = new Rules(settings.bugs());
+        this.awaitsContact = settings.readAfterContact();
         this.firstMembers = settings.firstMembers(context.nodes());
         this.past = new Past(settings.closedLagNanos());
         this.configuration = new Configuration(firstMembers);
@@ -168,6 +172,7 @@ final class Server {
 
     void become(Role next, Outbox out) {
         role = next;
+        awaitsContact &= !(next instanceof Leader);
         noteRole(out);
     }
 
@@ -190,6 +195,7 @@ final class Server {
     /** There is a leader in this term, and it is not this server (section 5.2). */
     void hearLeader(NodeId leader, Outbox out) {
         reasons.knowsLeader();
+        awaitsContact = false;
         if (!(role instanceof Follower follower)) {
             becomeFollower(leader, out);
         } else if (!leader.equals(follower.leader())) {

@@ -1,15 +1,22 @@
 package dev.anachron.protocol.raft;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.protocol.raft.RaftMessage.TimeoutNow;
 import dev.anachron.protocol.raft.RaftTimer.GiveUpTransfer;
 import dev.anachron.spi.Administer.TransferLeadership;
 import dev.anachron.spi.Outbox;
+import org.jspecify.annotations.Nullable;
 
 /** Leadership transfer (dissertation, section 3.10). */
 final class Transfer {
     private final Server server;
     private final Broadcasts broadcasts;
+
+    /** What the preferred member must reach, and by when; null before the first heartbeat. */
+    private @Nullable Target target;
+
+    private record Target(long term, long round, long commitIndex, long untilNanos) {}
 
     Transfer(Server server, Broadcasts broadcasts) {
         this.server = server;
@@ -38,7 +45,7 @@ final class Transfer {
     }
 
     /**
-     * A leader hands over to the preferred member, if that answers and has all that is committed. It does not know
+     * A leader hands over to the preferred member, if that answers and keeps up with the log. It does not know
      * whether the other one can lead.
      */
     void prefer(Outbox out) {
@@ -50,12 +57,30 @@ final class Transfer {
         Leader.Progress progress = leader.find(to.node());
         if (leader.transferee == null
                 && progress != null
-                && progress.hasAnswered(leader.rounds.latest() - 1)
-                && progress.matchIndex() >= server.commitIndex()
+                && keepsUp(leader, progress)
                 && server.hasCommittedOwnTerm()
                 && isPossible(to)) {
+            target = null;
             onTransfer(to, out);
         }
+    }
+
+    /**
+     * A distant or busy member is always a round trip behind. It keeps up if it reaches within an election timeout what the
+     * leader had before (as in the dissertation, section 4.2.1).
+     */
+    private boolean keepsUp(Leader leader, Leader.Progress progress) {
+        if (target == null || target.term != leader.term || server.nowNanos() > target.untilNanos) {
+            target = new Target(
+                    leader.term,
+                    leader.rounds.latest(),
+                    server.commitIndex(),
+                    SimTime.plus(server.nowNanos(), server.settings.maxElectionNanos()));
+        }
+        return (progress.hasAnswered(leader.rounds.latest() - 1)
+                        && progress.matchIndex() >= server.commitIndex())
+                || (progress.hasAnswered(target.round)
+                        && progress.matchIndex() >= target.commitIndex);
     }
 
     /** Steps 2 and 3: when the other server has all entries, it is asked to stand for election at once. */

@@ -219,4 +219,9 @@ final class ReplicatedNode implements Node {
         return new NodeState(
                 state.role(), state.epoch(), state.leads(), fields, state.leases(), state.kind());
     }
+
+    @Override
+    public @Nullable Message combine(Message first, Message second) {
+        return log.combine(first, second);
+    }
 }

@@ -6,6 +6,7 @@ import dev.anachron.base.Shards;
 import dev.anachron.protocol.transactions.Rules.Isolation;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.FinalState;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -122,7 +123,8 @@ public final class TransactionsProtocol implements Protocol {
                             "bugs",
                             Spelling.all(Bug.values()),
                             "Rules to break, for scenarios that show why they are needed.")
-                    .eachNeeding(Bug.values(), TransactionsProtocol::requirement));
+                    .eachNeeding(Bug.values(), TransactionsProtocol::requirement),
+            GroupCommit.SETTING);
 
     /** The part of the database in which a bug is. */
     private static Requirement requirement(Bug bug) {

@@ -4,6 +4,7 @@ import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -18,7 +19,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
-
 import java.util.List;
 
 /** ZAB, with its settings in scenarios. */
@@ -65,7 +65,8 @@ public final class ZabProtocol implements Protocol {
             Setting.names(
                     "bugs",
                     Spelling.all(Bug.values()),
-                    "Rules to break, for scenarios that show why they are needed."));
+                    "Rules to break, for scenarios that show why they are needed."),
+            GroupCommit.SETTING);
 
     @Override
     public String name() {

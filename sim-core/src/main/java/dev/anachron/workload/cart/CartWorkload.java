@@ -9,7 +9,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
-
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -90,5 +89,10 @@ public final class CartWorkload implements Workload {
     @Override
     public List<Class<? extends Command>> changes() {
         return List.of(Command.Insert.class, Command.Remove.class);
+    }
+
+    @Override
+    public boolean isSequential() {
+        return true;
     }
 }

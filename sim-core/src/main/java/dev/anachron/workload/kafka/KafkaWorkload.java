@@ -14,7 +14,6 @@ import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.register.RegisterWorkload;
-
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
@@ -103,5 +102,10 @@ public final class KafkaWorkload implements Workload {
     @Override
     public List<Class<? extends Command>> changes() {
         return List.of(LogRequest.class);
+    }
+
+    @Override
+    public boolean isSequential() {
+        return true;
     }
 }

@@ -11,7 +11,6 @@ import dev.anachron.workload.Answer;
 import dev.anachron.workload.Step;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
-
 import java.util.List;
 
 /**
@@ -107,5 +106,10 @@ public final class LockWorkload implements Workload {
 
     private static long number(Value value) {
         return value instanceof Value.Int number ? number.number() : 0;
+    }
+
+    @Override
+    public boolean isSequential() {
+        return true;
     }
 }

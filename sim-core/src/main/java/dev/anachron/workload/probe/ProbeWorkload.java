@@ -8,7 +8,6 @@ import dev.anachron.workload.Answer;
 import dev.anachron.workload.Step;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
-
 import java.util.List;
 
 /**
@@ -83,5 +82,10 @@ public final class ProbeWorkload implements Workload {
 
     private String key() {
         return "p" + client + "-" + trials % REGISTERS;
+    }
+
+    @Override
+    public boolean isSequential() {
+        return true;
     }
 }

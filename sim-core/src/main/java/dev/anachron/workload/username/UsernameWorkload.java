@@ -11,7 +11,6 @@ import dev.anachron.workload.Step;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.register.RegisterWorkload;
-
 import java.util.List;
 
 /**
@@ -81,5 +80,10 @@ public final class UsernameWorkload implements Workload {
     /** A number for the client and its attempt. */
     private long mark() {
         return count * CLIENTS + client;
+    }
+
+    @Override
+    public boolean isSequential() {
+        return true;
     }
 }

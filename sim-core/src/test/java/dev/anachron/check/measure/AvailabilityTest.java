@@ -24,7 +24,7 @@ class AvailabilityTest {
             another client is idle   | c1 read x → nil [3000,7001]; c2 read x → nil [900,901]; c2 read x → nil [9000,9001]  | 2000 n1 crashed; 7000 n1 restarted                  | 50  | 5001
             another client is served | c1 read x → nil [3000,7001]; c2 read x → nil [2000,2001]; c2 read x → nil [6998,6999] | 2000 n1 crashed; 7000 n1 restarted                 | 75  | 5001
             it never recovers        | c1 read x [3000,4000] info                                                           | 1 n1 leader 1                                       | 30  | 7000
-            slow answers             | c1 read x → nil [3000,3200]; c1 read x → nil [4000,4200]                             | 2000 fault begins delay                             | 100 | 0
+            slow answers             | c1 read x → nil [3000,3140]; c1 read x → nil [4000,4140]                             | 2000 fault begins delay                             | 100 | 0
             very slow answers        | c1 read x → nil [3000,3900]; c1 read x → nil [4000,4900]                             | 2000 fault begins delay                             | 82  | 900
             the run ends first       | c1 read x [9999,-] info                                                              | 1 n1 leader 1                                       | 100 | 0
             """)

@@ -72,7 +72,7 @@ class MeasuresTest {
 
     @ParameterizedTest(name = "{0} = {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """
-        availability           | 0.56  | ''
+        availability           | 0.52  | ''
         converged-after        | NaN | ms
         election-time.max      | NaN | ms
         election-time.mean     | NaN | ms
@@ -191,11 +191,11 @@ class MeasuresTest {
         assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(200);
     }
 
-    /** A client that goes on still waits for what it never learns. */
+    /** Only an open client goes on, and its next request shows that it is served. */
     @Test
-    void whatIsNeverAnsweredIsInVainUntilTheEnd() {
+    void aLaterAnswerEndsAnOutage() {
         History history = HistoryText.parse("c1 read x [50,-]\nc1 read x → nil [100,110]");
-        assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(200);
+        assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(50);
     }
 
     @Test
@@ -211,21 +211,23 @@ class MeasuresTest {
 
     @Test
     void theWaitForALeaderCountsInBothNumbers() {
-        History history = HistoryText.parse("c1 read x → nil [0,50]\nc2 read x → nil [5,10]");
-        assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(50);
-        assertThat(measure("availability", history, TRACE)).isEqualTo(0.8);
+        History history = HistoryText.parse("c1 read x → nil [0,150]\nc2 read x → nil [5,10]");
+        assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(150);
+        assertThat(measure("availability", history, TRACE)).isEqualTo(0.4);
     }
 
     @Test
     void theWaitForAnAnswerIncludesTheOutageBefore() {
-        History history = HistoryText.parse("c1 read x [30,40] fail\nc1 read x → nil [40,55]");
-        assertThat(measure("unavailable-for", history, TraceText.parse(""))).isEqualTo(25);
+        History history = HistoryText.parse("c1 read x [30,40] fail\nc1 read x → nil [40,195]");
+        assertThat(measure("unavailable-for", history, TraceText.parse(""))).isEqualTo(165);
     }
 
     @Test
     void moreIsBetterOfWhatIsAvailableOrFresh() {
         assertThat(Measures.ALL.stream().filter(Measure::moreIsBetter).map(Measure::name))
-                .allMatch(name -> name.matches("availability|fresh-at.*|within-versions.*"))
+                .allMatch(
+                        name -> name.matches(
+                                "availability|throughput|requests.(answered|offered)|fresh-at.*|within-versions.*"))
                 .contains("availability", "fresh-at.0ms", "within-versions.1");
         assertThat(find("availability").most()).isEqualTo(1);
     }

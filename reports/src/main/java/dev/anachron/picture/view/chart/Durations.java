@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.chart;
 
-import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.requests.Quantiles;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Scale;
 
@@ -13,8 +13,7 @@ public final class Durations {
 
     /** {@code 4.25 ms}, {@code 3.8 s}. */
     public static String text(long nanos) {
-        Unit unit = Unit.suiting(nanos);
-        return Digits.brief(unit.of(nanos)) + " " + unit.text();
+        return Quantiles.Sample.of(nanos).text();
     }
 
     /**

@@ -1,15 +1,23 @@
 package dev.anachron.picture.view.chart;
 
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
-
+import java.util.ArrayList;
 import java.util.List;
 
 /** Horizontal lines at the median and at p99, with their values beside the plot. */
 public final class PercentileLines {
+    /** A step of a curve that is narrower than this, in nines, would not be visible. */
+    private static final double NARROWEST_STEP = 0.01;
+
+    /** The same for its height, as a factor. */
+    private static final double LOWEST_STEP = 1.05;
+
     private PercentileLines() {}
 
     /** A full line and a dashed one across a chart over time, and their labels. */
@@ -37,5 +45,29 @@ public final class PercentileLines {
     private static Series line(Axis.Numbers x, double y, Role role, boolean dashed) {
         return new Series.Line(
                 "", role, false, dashed, List.of(new Vertex(x.from(), y), new Vertex(x.to(), y)));
+    }
+
+    /** The steps of the milliseconds over the percentiles, up to the given one. They never fall. */
+    public static List<Vertex> steps(Quantiles quantiles, double lastPercentile) {
+        List<Vertex> steps = new ArrayList<>();
+        double height = 0;
+        for (int rank = 0; rank < quantiles.count(); rank++) {
+            double percentile = 100.0 * rank / quantiles.count();
+            if (percentile >= lastPercentile) {
+                break;
+            }
+            height = Math.max(height, quantiles.ranked(rank).millis());
+            if (steps.isEmpty() || isVisible(steps.get(steps.size() - 1), percentile, height)) {
+                steps.add(new Vertex(percentile, height));
+            }
+        }
+        steps.add(new Vertex(lastPercentile, height));
+        return steps;
+    }
+
+    private static boolean isVisible(Vertex last, double percentile, double height) {
+        return height > last.y() * LOWEST_STEP
+                || Scale.NINES.position(percentile) - Scale.NINES.position(last.x())
+                        > NARROWEST_STEP;
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart;
 
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
@@ -7,9 +9,7 @@ import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -121,7 +121,7 @@ class ChartsTest {
     void whoWaitsInVainIsNotServed() {
         assertThat(small("availability").text())
                 .startsWith("""
-                        title: c1's writes got no answer for 4.5 s during the fault
+                        title: c1's writes got no answer for 2 s during the fault
                         subtitle: Availability · base: at worst 0 %, at 2.6 s
                         """)
                 .contains(

@@ -6,16 +6,19 @@ import static dev.anachron.picture.view.chart.SampleParts.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.client.SessionRules;
+import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.view.chart.latency.Latencies;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
 import dev.anachron.picture.view.chart.latency.LatencyComparison;
 import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
@@ -27,10 +30,15 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.CheckedSteps;
+import dev.anachron.trace.LoadCounts;
+import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class LatencyAndStalenessTest {
@@ -73,17 +81,55 @@ class LatencyAndStalenessTest {
                 List.of(new Setup.ClientPlan(client, null, Settings.of(Map.of()))),
                 List.of(),
                 List.of());
+        Run run = SampleParts.judged(name, operations, List.of(), List.of(fault(2, 6, "crash n1")))
+                .run();
+        List<LoadCounts.Skipped> skipped = new ArrayList<>();
+        for (Operation one : pace instanceof Pace.Rate ? operations : List.<Operation>of()) {
+            for (long at = one.invokedNanos() + SimTime.millis(10);
+                    at < Math.min(one.returnedNanos(), run.simulatedNanos());
+                    at += SimTime.millis(10)) {
+                skipped.add(new LoadCounts.Skipped(at, client.id(), READ));
+            }
+        }
+        LoadCounts load = new LoadCounts(
+                Measuring.WHOLE_RUN,
+                0,
+                new Interval(0, run.simulatedNanos()),
+                Map.of(
+                        client.id(),
+                        new LoadCounts.Client(client.timeoutNanos(), new Interval(0, 0), false)),
+                skipped,
+                List.of());
+        Trace trace = run.trace()
+                .with(new Aftermath(
+                        List.of(),
+                        new TreeSet<>(),
+                        null,
+                        new TreeMap<>(),
+                        List.of(),
+                        0,
+                        run.simulatedNanos(),
+                        null,
+                        CheckedSteps.NONE,
+                        load));
         return new Judged(
                 new Scenario.Variant(name, "", List.of(), setup, List.of()),
-                SampleParts.judged(name, operations, List.of(), List.of(fault(2, 6, "crash n1")))
-                        .run(),
+                new Run(
+                        run.seed(),
+                        run.simulatedNanos(),
+                        run.events(),
+                        run.history(),
+                        trace,
+                        run.messages(),
+                        run.faults(),
+                        run.draws()),
                 List.of(),
                 List.of(),
                 List.of());
     }
 
-    private static Latencies reads(Judged judged) {
-        return Latencies.ofReads(judged).orElseThrow();
+    private static RequestAccount reads(Judged judged) {
+        return RequestAccount.ofReads(judged.dossier()).orElseThrow();
     }
 
     @Test
@@ -96,37 +142,37 @@ class LatencyAndStalenessTest {
                 .contains("400 \"read p99 over 400 ms\"", "2 \"read median 2 ms\"");
     }
 
-    /** At 100 per second, 400 reads were due in the outage, and 120 during the other waits. */
+    /** At 100 per second, 400 reads were due in the outage. The 39 during the last wait would have been answered. */
     @Test
     void requestsThatAWaitingClientNeverSentAreCounted() {
         Judged judged = outage(HUNDRED_PER_SECOND);
-        assertThat(reads(judged).neverSent()).isBetween(519L, 520L);
+        assertThat(reads(judged).skipped()).isEqualTo(390);
         assertThat(new LatencyDistributionChart().draw(judged).text())
-                .startsWith("title: 1.6% of reads timed out, or 33% counting those never sent\n")
+                .startsWith("title: 1.6% of reads timed out, or 36% counting those never sent\n")
                 .contains("steps \"with reads never sent\" read dashed\n");
     }
 
     @Test
     void aClientWithoutARateSkipsNothing() {
-        assertThat(reads(outage(new Pace.Think(SimTime.millis(8)))).neverSent()).isZero();
+        assertThat(reads(outage(new Pace.Think(SimTime.millis(8)))).skipped()).isZero();
     }
 
     @Test
     void aSkippedRequestWaitsForTheSlowAnswerBeforeIt() {
-        Latencies reads = reads(judged(
+        RequestAccount reads = reads(judged(
                 "slow",
                 HUNDRED_PER_SECOND,
                 List.of(
                         operation(0, READ, 0, 305, Outcome.OK),
                         operation(1, READ, 310, 312, Outcome.OK))));
-        assertThat(reads.neverSent()).isEqualTo(30);
+        assertThat(reads.skipped()).isEqualTo(30);
         assertThat(reads.due().median().millis()).isBetween(140.0, 160.0);
     }
 
     @Test
     void onlyAWaitOfTheWholeTimeOutIsATimeOut() {
         Operation open = operation(4, READ, 9_900, 9_900, Outcome.INFO);
-        Latencies reads = reads(judged(
+        RequestAccount reads = reads(judged(
                 "mixed",
                 new Pace.Scripted(),
                 List.of(
@@ -136,7 +182,7 @@ class LatencyAndStalenessTest {
                         operation(3, READ, 3_000, 3_050, Outcome.INFO),
                         open.at(open.invokedNanos(), SimTime.NEVER))));
         assertThat(reads.timedOut()).extracting(Operation::id).containsExactly(0, 1);
-        assertThat(reads.failed()).extracting(Operation::id).containsExactly(2);
+        assertThat(reads.refused()).extracting(Operation::id).containsExactly(2);
         assertThat(reads.abandoned()).extracting(Operation::id).containsExactly(3);
     }
 

@@ -3,8 +3,11 @@ package dev.anachron.picture.view.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.picture.figure.Series.Vertex;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -26,28 +29,29 @@ class QuantilesTest {
 
     @Test
     void waitsWithoutAnAnswerRankBehindEvenSlowerAnswers() {
-        Quantiles quantiles = new Quantiles(List.of(
-                new Sample(SimTime.millis(300), true, 2),
-                new Sample(SimTime.millis(800), false, 1),
-                new Sample(SimTime.millis(4), false, 97)));
+        List<Sample> samples =
+                new ArrayList<>(Collections.nCopies(2, new Sample(SimTime.millis(300), true)));
+        samples.add(Sample.of(SimTime.millis(800)));
+        samples.addAll(Collections.nCopies(97, Sample.of(SimTime.millis(4))));
+        Quantiles quantiles = new Quantiles(samples);
         assertThat(quantiles.median().text()).isEqualTo("4 ms");
         assertThat(quantiles.at(98).text()).isEqualTo("800 ms");
-        assertThat(quantiles.p99().text()).isEqualTo("over 300 ms");
+        assertThat(quantiles.p99().text()).isEqualTo("over 800 ms");
         assertThat(quantiles.percentOver()).isEqualTo(2);
     }
 
     @Test
     void manySamplesAreThinnedWithoutMovingTheLine() {
         Quantiles many = upTo(5_000);
-        assertThat(many.steps(99.9)).hasSizeLessThan(500);
-        many.steps(99.9)
+        assertThat(PercentileLines.steps(many, 99.9)).hasSizeLessThan(500);
+        PercentileLines.steps(many, 99.9)
                 .forEach(step ->
                         assertThat(step.y() - many.at(step.x()).millis()).isBetween(0.0, 1.0));
     }
 
     @Test
     void theFewestSamplesAreAllShown() {
-        assertThat(upTo(2).steps(99.9))
+        assertThat(PercentileLines.steps(upTo(2), 99.9))
                 .containsExactly(new Vertex(0, 1), new Vertex(50, 2), new Vertex(99.9, 2));
     }
 }

@@ -17,7 +17,6 @@ import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,8 +61,11 @@ final class Painted {
 
     /** All clients; if there are too many, those that the proof is about. */
     private static List<NodeId> clients(Judged judged) {
-        List<NodeId> all = judged.variant().setup().clients().stream()
-                .map(client -> client.settings().id())
+        List<NodeId> all = Stream.concat(
+                        judged.variant().setup().clients().stream()
+                                .map(client -> client.settings().id()),
+                        judged.run().history().operations().stream().map(Operation::client))
+                .distinct()
                 .toList();
         List<Operation> history = judged.run().history().operations();
         if (all.size() <= CLIENTS_AT_MOST) {

@@ -1,28 +1,29 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Digits;
-import dev.anachron.base.SimTime;
+import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
-import dev.anachron.check.measure.Percentile;
-import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
-
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The latency that a scenario is about. Like its expectation, it counts only answered operations. */
-record ExpectedLatency(OperationLatency measure) {
+/** The latency that a scenario is about.  */
+record ExpectedLatency(String name, OperationLatency measure) {
     private static final List<String> OUTAGES = List.of("unavailable-for", "availability");
 
-    /** The first one that the variant expects. */
+    /** The one that the author names, or else the first that the variant expects. */
     static Optional<ExpectedLatency> of(Judged judged) {
-        return first(subjects(judged)).filter(one -> one.isIn(judged));
+        return first(Stream.concat(
+                        Stream.of(judged.variant().setup().measuring().about()), subjects(judged)))
+                .filter(one -> one.isIn(judged));
     }
 
     /** The one that the author names as the subject, or else the first that a variant expects. */
@@ -44,22 +45,23 @@ record ExpectedLatency(OperationLatency measure) {
     }
 
     private static Optional<ExpectedLatency> named(String name) {
-        return OperationLatency.ALL.stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .map(one -> new ExpectedLatency((OperationLatency) one));
+        return OperationLatency.named(name).map(one -> new ExpectedLatency(name, one));
     }
 
     /** The operations of the run that it is about. */
-    Stream<Latencies> kinds(Judged judged) {
-        return Latencies.of(judged).stream()
+    Stream<RequestAccount> kinds(Judged judged) {
+        return RequestAccount.of(judged.dossier()).stream()
                 .filter(one -> one.kind() != OperationKind.LOCK
                         && (one.kind() == OperationKind.READ) == measure.reads());
     }
 
     /** {@code The write p99 is 94.7 ms}. */
     String title(Judged judged) {
-        return subject(List.of(judged)) + " is " + text(judged);
+        return subject(List.of(judged)) + " is " + text(judged)
+                + shown(judged)
+                        .withSkipped()
+                        .map(due -> ", or " + due.text() + " with skipped requests")
+                        .orElse("");
     }
 
     /** The slowest and the fastest variant; empty unless two have this latency. */
@@ -77,37 +79,35 @@ record ExpectedLatency(OperationLatency measure) {
         return Optional.of(subject(variants) + " is " + text(slowest) + " in " + where);
     }
 
-    /** Charts rank operations without an answer, too, so a title must say that it does not. */
+    /** Only a mean leaves out the operations without an answer. */
     private String subject(List<Judged> variants) {
-        List<Latencies> kinds = variants.stream().flatMap(this::kinds).toList();
-        OperationKind kind = kinds.get(0).kind();
-        return kinds.stream().allMatch(one -> one.unanswered().isEmpty())
-                ? "The " + kind.noun() + " " + statistic()
-                : "The " + statistic() + " of answered " + kind.plural();
+        OperationKind kind = kinds(variants.get(0)).findFirst().orElseThrow().kind();
+        boolean partial = measure.percentile() == null
+                && variants.stream()
+                        .anyMatch(one -> shown(one).account().losses().isPresent());
+        return (partial
+                        ? "The mean of answered " + kind.plural()
+                        : "The " + kind.noun() + " " + shown(variants.get(0)).statistic())
+                + SelectedMeasure.suffix(name);
     }
 
-    private String statistic() {
-        Percentile percentile = measure.percentile();
-        if (percentile == null) {
-            return "mean";
-        }
-        return switch (percentile.perMille()) {
-            case 500 -> "median";
-            case 1000 -> "maximum";
-            default -> "p" + Digits.plain(percentile.perMille() / 10.0, 1);
-        };
+    private ShownLatency shown(Judged judged) {
+        return ShownLatency.of(name, judged.dossier()).orElseThrow();
     }
 
     /** Whether the measure covers exactly one kind of the chart. */
     private boolean isIn(Judged judged) {
-        return kinds(judged).count() == 1 && !Double.isNaN(millis(judged));
+        return kinds(judged).count() == 1
+                && ShownLatency.of(name, judged.dossier()).isPresent();
     }
 
     private double millis(Judged judged) {
-        return measure.measure(judged.dossier());
+        return shown(judged).value().over()
+                ? Double.POSITIVE_INFINITY
+                : shown(judged).value().millis();
     }
 
     private String text(Judged judged) {
-        return Durations.text(Math.round(millis(judged) * SimTime.MILLI));
+        return shown(judged).value().text();
     }
 }

@@ -1,6 +1,8 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
@@ -16,7 +18,6 @@ import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,20 +36,20 @@ public final class LatencyChart extends AbstractChart implements Chart {
     @Override
     public Figure draw(Judged judged) {
         Run run = judged.run();
-        List<Latencies> kinds = Latencies.of(judged);
+        List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
         Axis.Numbers x = OverTime.axis(run);
         Axis y = axis(kinds, run);
         List<Series> series = new ArrayList<>();
         List<Series> onTop = new ArrayList<>();
-        for (Latencies one : kinds) {
+        for (RequestAccount one : kinds) {
             OperationKind kind = one.kind();
-            Marks marks = new Marks(run, x, y, kind.role());
-            marks.add(series, kind.noun(), kind.shape(), one.answered());
-            marks.add(onTop, kind.noun() + " failed", Shape.HOLLOW_DIAMOND, one.failed());
+            Marks marks = new Marks(run, x, y, KindStyles.role(kind));
+            marks.add(series, kind.noun(), KindStyles.shape(kind), one.answered());
+            marks.add(onTop, kind.noun() + " failed", Shape.HOLLOW_DIAMOND, one.refused());
             marks.add(onTop, kind.noun() + " " + one.fate(), Shape.CROSS, one.unanswered());
             if (one.measured()) {
                 onTop.addAll(PercentileLines.across(
-                        x, one.sent(), kind.noun(), kind.role(), Unit.MILLIS));
+                        x, one.sent(), kind.noun(), KindStyles.role(kind), Unit.MILLIS));
             }
         }
         series.addAll(onTop);
@@ -65,11 +66,11 @@ public final class LatencyChart extends AbstractChart implements Chart {
     }
 
     /** The axis of both charts of a variant. */
-    static Axis axis(List<Latencies> kinds, Run run) {
+    static Axis axis(List<RequestAccount> kinds, Run run) {
         long[] waits = kinds.stream()
-                .flatMap(one -> Stream.of(one.answered(), one.unanswered(), one.failed()))
+                .flatMap(one -> Stream.of(one.answered(), one.unanswered(), one.refused()))
                 .flatMap(List::stream)
-                .mapToLong(operation -> Latencies.waitNanos(operation, run))
+                .mapToLong(operation -> RequestAccount.waitNanos(operation, run.simulatedNanos()))
                 .sorted()
                 .toArray();
         if (waits.length == 0) {
@@ -97,7 +98,7 @@ public final class LatencyChart extends AbstractChart implements Chart {
             double seconds = OverTime.seconds(operation.invokedNanos());
             return new Series.Vertex(
                     Math.max(INSET * x.to(), Math.min((1 - INSET) * x.to(), seconds)),
-                    SimTime.toMillis(Latencies.waitNanos(operation, run)));
+                    SimTime.toMillis(RequestAccount.waitNanos(operation, run.simulatedNanos())));
         }
     }
 }

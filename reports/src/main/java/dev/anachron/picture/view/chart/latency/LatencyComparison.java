@@ -2,17 +2,18 @@ package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ public final class LatencyComparison extends AbstractChart implements Comparison
     private static final int NAMED = 3;
 
     /** The operations of one kind in a variant. */
-    private record Row(int lane, String variant, Latencies latencies) {
+    private record Row(int lane, String variant, RequestAccount latencies) {
         boolean hasTailOfStartUp() {
             return latencies.isOfStartUp(latencies.sent().p99());
         }
@@ -53,11 +54,11 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         List<Row> rows = new ArrayList<>();
         int lanes = 0;
         for (Judged judged : report.variants()) {
-            List<Latencies> kinds = Latencies.of(judged);
+            List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
             if (Math.max(1, kinds(rows, kinds).size()) * (lanes + 1) > VariantRows.MOST_ROWS) {
                 break;
             }
-            for (Latencies one : kinds) {
+            for (RequestAccount one : kinds) {
                 rows.add(new Row(lanes, judged.variant().name(), one));
             }
             lanes++;
@@ -67,8 +68,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         }
         List<OperationKind> kinds = kinds(rows, List.of());
         VariantRows chart = new VariantRows();
-        kinds.forEach(kind ->
-                chart.key(new Series.Ways(kind.noun(), kind.role(), Series.Pen.FULL, List.of())));
+        kinds.forEach(kind -> chart.key(
+                new Series.Ways(kind.noun(), KindStyles.role(kind), Series.Pen.FULL, List.of())));
         double gap = Math.min(lanes / (double) VariantRows.MOST_ROWS * 1.3, 0.85 / kinds.size());
         for (Row row : rows) {
             double offset = kinds.indexOf(row.latencies.kind()) - (kinds.size() - 1) / 2.0;
@@ -86,16 +87,16 @@ public final class LatencyComparison extends AbstractChart implements Comparison
                 findings.size() > 1 ? findings.get(1) + "." : ""));
     }
 
-    private static List<OperationKind> kinds(List<Row> rows, List<Latencies> more) {
+    private static List<OperationKind> kinds(List<Row> rows, List<RequestAccount> more) {
         return Stream.concat(rows.stream().map(Row::latencies), more.stream())
-                .map(Latencies::kind)
+                .map(RequestAccount::kind)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private static void add(VariantRows chart, double y, Latencies one) {
-        Role role = one.kind().role();
+    private static void add(VariantRows chart, double y, RequestAccount one) {
+        Role role = KindStyles.role(one.kind());
         List<String> parts = new ArrayList<>();
         if (one.measured()) {
             Quantiles sent = one.sent();
@@ -108,8 +109,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         if (!one.unanswered().isEmpty()) {
             parts.add(Digits.grouped(one.unanswered().size()) + " " + one.fate());
         }
-        if (!one.failed().isEmpty()) {
-            parts.add(Digits.grouped(one.failed().size()) + " failed");
+        if (!one.refused().isEmpty()) {
+            parts.add(Digits.grouped(one.refused().size()) + " failed");
         }
         chart.label(y, role, String.join("; ", parts));
     }
@@ -159,7 +160,7 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         List<String> spared = new ArrayList<>();
         rows.forEach(row -> (row.latencies.sent().p99().over() ? hit : spared).add(row.variant));
         String what = "Over 1% of " + rows.get(0).latencies.kind().plural() + " "
-                + Latencies.fate(rows.stream().map(Row::latencies));
+                + RequestAccount.fate(rows.stream().map(Row::latencies));
         if (hit.size() <= NAMED && hit.size() <= spared.size()) {
             return what + " only in " + Enumerations.all(hit);
         }

@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -10,11 +14,8 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.PercentileLines;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,9 +37,9 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
 
     @Override
     public Figure draw(Judged judged) {
-        List<Latencies> kinds = Latencies.of(judged);
+        List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
         List<Series> series = new ArrayList<>();
-        kinds.stream().filter(Latencies::measured).forEach(one -> add(series, one));
+        kinds.stream().filter(RequestAccount::measured).forEach(one -> add(series, one));
         LatencyFindings findings = new LatencyFindings(judged, kinds);
         return new Figure(
                 findingHeading(
@@ -55,9 +56,9 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
                         : List.of(new Figure.Guide(50, "median"), new Figure.Guide(99, "p99")));
     }
 
-    private static void add(List<Series> series, Latencies one) {
+    private static void add(List<Series> series, RequestAccount one) {
         OperationKind kind = one.kind();
-        Role role = kind.role();
+        Role role = KindStyles.role(kind);
         Quantiles sent = one.sent();
         List<Series.Point> marks = List.of(
                 Series.Point.emphasised(50, sent.median().millis()),
@@ -67,20 +68,21 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
                         mark.at(), new Vertex(LAST_PERCENTILE, mark.at().y())))
                 .toList();
         series.add(new Series.Ways("", role, Series.Pen.THIN, toLabels));
-        series.add(new Series.Line(kind.noun(), role, true, false, sent.steps(LAST_PERCENTILE)));
+        series.add(new Series.Line(
+                kind.noun(), role, true, false, PercentileLines.steps(sent, LAST_PERCENTILE)));
         if (one.omissionMatters()) {
             series.add(new Series.Line(
                     "with " + kind.plural() + " never sent",
                     role,
                     true,
                     true,
-                    one.due().steps(LAST_PERCENTILE)));
+                    PercentileLines.steps(one.due(), LAST_PERCENTILE)));
         }
         List<Series.Point> crosses = crosses(sent);
         if (!crosses.isEmpty()) {
             series.add(new Series.Points(one.fate(), role, Shape.CROSS, crosses));
         }
-        series.add(new Series.Points("", role, kind.shape(), marks));
+        series.add(new Series.Points("", role, KindStyles.shape(kind), marks));
         series.add(PercentileLines.labels(sent, kind.noun(), role, Unit.MILLIS));
     }
 

@@ -3,16 +3,18 @@ package dev.anachron.picture.view.chart.latency;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.OutageTitle;
 import dev.anachron.picture.view.chart.OverTime;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
-
+import dev.anachron.report.LoadNotices;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,17 +26,14 @@ import java.util.stream.Stream;
 final class LatencyFindings {
     private static final String NOTHING = "No client asked for anything";
 
-    /** Fewer operations have no typical latency. */
-    static final int FEWEST = 5;
-
     /** A title mentions failures from one in this many operations on. */
     private static final int ONE_FAILURE_IN = 20;
 
     private final Judged judged;
     private final Run run;
-    private final List<Latencies> kinds;
+    private final List<RequestAccount> kinds;
 
-    LatencyFindings(Judged judged, List<Latencies> kinds) {
+    LatencyFindings(Judged judged, List<RequestAccount> kinds) {
         this.judged = judged;
         this.run = judged.run();
         this.kinds = kinds;
@@ -64,13 +63,13 @@ final class LatencyFindings {
 
     private String gravest() {
         if (kinds.stream().anyMatch(this::lacksAnswers)) {
-            return when(Latencies::unanswered, Latencies.fate(kinds.stream()));
+            return when(RequestAccount::unanswered, RequestAccount.fate(kinds.stream()));
         }
         if (kinds.stream()
-                .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size()
+                .anyMatch(one -> (long) ONE_FAILURE_IN * one.refused().size()
                                 >= one.sent().count()
-                        && !one.failed().stream().allMatch(one.startUp()))) {
-            return when(Latencies::failed, "failed");
+                        && !one.refused().stream().allMatch(one.startUp()))) {
+            return when(RequestAccount::refused, "failed");
         }
         if (measured().findAny().isPresent() && measured().allMatch(this::isUnmoved)) {
             return "Medians hardly changed" + duringFaults() + ": "
@@ -89,7 +88,7 @@ final class LatencyFindings {
     }
 
     /** A rare time-out that no fault explains is left to the subtitle. */
-    private boolean lacksAnswers(Latencies one) {
+    private boolean lacksAnswers(RequestAccount one) {
         List<Operation> later =
                 one.unanswered().stream().filter(one.startUp().negate()).toList();
         return later.stream().anyMatch(this::disturbed)
@@ -104,12 +103,12 @@ final class LatencyFindings {
     }
 
     private String tail() {
-        Optional<Latencies> worst = measured()
+        Optional<RequestAccount> worst = measured()
                 .filter(one ->
                         one.sent().max().over() && !one.isOfStartUp(one.sent().max()))
                 .max(Comparator.comparingDouble(one -> one.sent().percentOver()));
         if (worst.isPresent()) {
-            Latencies one = worst.get();
+            RequestAccount one = worst.get();
             return TitleWords.percent(one.sent().percentOver()) + " of "
                     + one.kind().plural() + " "
                     + one.fate()
@@ -145,15 +144,15 @@ final class LatencyFindings {
             return List.of();
         }
         List<String> troubles = new ArrayList<>();
-        add(troubles, Latencies::timedOut, " timed out");
-        add(troubles, Latencies::abandoned, " got no answer");
-        add(troubles, Latencies::failed, " failed");
+        add(troubles, RequestAccount::timedOut, " timed out");
+        add(troubles, RequestAccount::abandoned, " got no answer");
+        add(troubles, RequestAccount::refused, " failed");
         List<String> counts = kinds.stream()
-                .map(one -> Counts.grouped(
-                        one.sent().count() + one.failed().size(), one.kind().noun()))
+                .map(one -> Counts.grouped(one.sent().count(), one.kind().noun()))
                 .toList();
         return List.of(
                 Enumerations.all(counts)
+                        + LoadNotices.window(judged).map(time -> " " + time).orElse("")
                         + (troubles.isEmpty()
                                 ? ", all answered."
                                 : ", of which " + Enumerations.all(troubles) + "."),
@@ -161,7 +160,7 @@ final class LatencyFindings {
     }
 
     private void add(
-            List<String> troubles, Function<Latencies, List<Operation>> which, String verb) {
+            List<String> troubles, Function<RequestAccount, List<Operation>> which, String verb) {
         long count = kinds.stream().mapToLong(one -> which.apply(one).size()).sum();
         if (count > 0) {
             troubles.add(Digits.grouped(count) + verb);
@@ -169,13 +168,13 @@ final class LatencyFindings {
     }
 
     private String omission() {
-        List<Latencies> hidden =
-                kinds.stream().filter(Latencies::omissionMatters).toList();
+        List<RequestAccount> hidden =
+                kinds.stream().filter(RequestAccount::omissionMatters).toList();
         if (hidden.isEmpty()) {
             return "";
         }
         List<String> counts = hidden.stream()
-                .map(one -> Counts.grouped(one.neverSent(), one.kind().noun()))
+                .map(one -> Counts.grouped(one.skipped(), one.kind().noun()))
                 .toList();
         List<String> effects = hidden.stream()
                 .map(one -> one.omissionHidesOutage()
@@ -184,16 +183,16 @@ final class LatencyFindings {
                         : "the " + one.kind().noun() + " p99 is "
                                 + one.due().p99().text())
                 .toList();
-        return "Waiting clients never sent about " + Enumerations.all(counts) + "; with those, "
+        return "Waiting clients never sent " + Enumerations.all(counts) + "; with those, "
                 + Enumerations.all(effects) + ".";
     }
 
-    private Stream<Latencies> measured() {
-        return kinds.stream().filter(Latencies::measured);
+    private Stream<RequestAccount> measured() {
+        return kinds.stream().filter(RequestAccount::measured);
     }
 
     /** {@code 13 reads and 1 write timed out during the fault}. */
-    private String when(Function<Latencies, List<Operation>> which, String verb) {
+    private String when(Function<RequestAccount, List<Operation>> which, String verb) {
         List<String> counts = kinds.stream()
                 .filter(one -> !which.apply(one).isEmpty())
                 .map(one -> Counts.grouped(which.apply(one).size(), one.kind().noun()))
@@ -236,25 +235,25 @@ final class LatencyFindings {
         }
     }
 
-    private Optional<Medians> medians(Latencies one) {
+    private Optional<Medians> medians(RequestAccount one) {
         List<Sample> during = new ArrayList<>();
         List<Sample> otherwise = new ArrayList<>();
         for (Operation operation : one.answered()) {
             (disturbed(operation) ? during : otherwise).add(Sample.of(operation.latencyNanos()));
         }
-        return during.size() < FEWEST || otherwise.size() < FEWEST
+        return during.size() < RequestAccount.FEWEST || otherwise.size() < RequestAccount.FEWEST
                 ? Optional.empty()
                 : Optional.of(new Medians(
                         new Quantiles(during).median(), new Quantiles(otherwise).median()));
     }
 
     /** Whether faults left the median within a fifth, and caused no long wait. */
-    private boolean isUnmoved(Latencies one) {
+    private boolean isUnmoved(RequestAccount one) {
         return medians(one).filter(both -> Math.abs(both.ratio() - 1) <= 0.2).isPresent()
                 && spike(one).isEmpty();
     }
 
-    private Optional<String> slowdown(Latencies one) {
+    private Optional<String> slowdown(RequestAccount one) {
         return medians(one)
                 .filter(Medians::isSlowdown)
                 .map(both -> "The median " + one.kind().noun() + " took "
@@ -263,7 +262,7 @@ final class LatencyFindings {
     }
 
     /** A single slow operation is a finding only if it met a fault. */
-    private Optional<String> spike(Latencies one) {
+    private Optional<String> spike(RequestAccount one) {
         Sample median = one.sent().median();
         return one.answered().stream()
                 .filter(one.startUp().negate())
@@ -283,7 +282,7 @@ final class LatencyFindings {
             String verb,
             Function<Quantiles, Sample> which) {
         StringBuilder text = new StringBuilder();
-        for (Latencies one : measured().toList()) {
+        for (RequestAccount one : measured().toList()) {
             boolean first = text.length() == 0;
             text.append(first ? opening : further)
                     .append(noun.apply(one.kind()))

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart.messages;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -22,7 +23,6 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +79,12 @@ public final class MessagesChart extends AbstractChart implements Chart {
         var setup = judged.variant().setup();
         return Stream.concat(
                         setup.cluster().nodes().stream(),
-                        setup.clients().stream().map(client -> client.settings().id()))
+                        Stream.concat(
+                                setup.clients().stream()
+                                        .map(client -> client.settings().id()),
+                                judged.run().history().operations().stream()
+                                        .map(Operation::client)))
+                .distinct()
                 .toList();
     }
 

@@ -2,13 +2,12 @@ package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.history.Operation;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
-import dev.anachron.picture.view.chart.latency.Latencies;
 import dev.anachron.report.Judged;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -25,15 +24,15 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
     static final String AXIS = "staleness: time since the value was overwritten";
 
     static StaleShare of(Judged judged, List<ReadStaleness> reads) {
-        Optional<Latencies> latencies = Latencies.ofReads(judged);
+        Optional<RequestAccount> latencies = RequestAccount.ofReads(judged.dossier());
         return new StaleShare(
                 reads.size(),
                 new Quantiles(reads.stream()
                         .filter(ReadStaleness::stale)
                         .map(read -> Sample.of(read.staleNanos()))
                         .toList()),
-                latencies.map(Latencies::unanswered).orElse(List.of()),
-                latencies.map(Latencies::fate).orElse(""));
+                latencies.map(RequestAccount::unanswered).orElse(List.of()),
+                latencies.map(RequestAccount::fate).orElse(""));
     }
 
     boolean anyStale() {

@@ -10,7 +10,6 @@ import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class StalenessComparison extends AbstractChart implements Comparis
 
     @Override
     public Optional<Figure> draw(Report report) {
-        return draw(report, judged -> Staleness.of(judged.dossier()));
+        return draw(report, judged -> Staleness.measured(judged.dossier(), ""));
     }
 
     /** Draws measured reads. */

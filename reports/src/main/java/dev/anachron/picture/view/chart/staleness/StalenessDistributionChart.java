@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart.staleness;
 
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.figure.Axis;
@@ -11,11 +13,8 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Durations;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +40,7 @@ public final class StalenessDistributionChart extends AbstractChart implements C
 
     @Override
     public Figure draw(Judged judged) {
-        return draw(judged, Staleness.of(judged.dossier()));
+        return draw(judged, Staleness.measured(judged.dossier(), ""));
     }
 
     /** Draws measured reads. */

@@ -1,6 +1,9 @@
 package dev.anachron.picture.view.chart.tradeoff;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -10,13 +13,9 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
-import dev.anachron.picture.view.chart.Quantiles;
-import dev.anachron.picture.view.chart.Quantiles.Sample;
-import dev.anachron.picture.view.chart.latency.Latencies;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -90,8 +89,9 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
         List<Place> places = new ArrayList<>();
         int number = 0;
         for (Judged judged : report.variants()) {
-            Optional<Quantiles> reads =
-                    Latencies.ofReads(judged).filter(Latencies::measured).map(Latencies::sent);
+            Optional<Quantiles> reads = RequestAccount.ofReads(judged.dossier())
+                    .filter(RequestAccount::measured)
+                    .map(RequestAccount::sent);
             double stale = judged.measure("staleness.max");
             if (reads.isPresent() && reads.get().median().nanos() > 0) {
                 places.add(new Place(

@@ -1,27 +1,21 @@
-package dev.anachron.picture.view.chart.latency;
+package dev.anachron.check.requests;
 
 import dev.anachron.base.Command;
-import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Shape;
 import dev.anachron.spi.Spelling;
 
 /** The kinds of operations whose latencies are kept apart. */
 public enum OperationKind {
-    READ("read", Role.READ, Shape.CIRCLE),
+    READ("read"),
     /** Everything else that may change an object. */
-    WRITE("write", Role.WRITE, Shape.TRIANGLE),
-    TRANSACTION("transaction", Role.UPDATE, Shape.SQUARE),
+    WRITE("write"),
+    TRANSACTION("transaction"),
     /** To acquire or release a lock, including the wait for other holders. */
-    LOCK("lock request", Role.THIRD, Shape.DIAMOND);
+    LOCK("lock request");
 
     private final String noun;
-    private final Role role;
-    private final Shape shape;
 
-    OperationKind(String noun, Role role, Shape shape) {
+    OperationKind(String noun) {
         this.noun = noun;
-        this.role = role;
-        this.shape = shape;
     }
 
     static OperationKind of(Command command) {
@@ -39,19 +33,11 @@ public enum OperationKind {
         return Spelling.of(this);
     }
 
-    String noun() {
+    public String noun() {
         return noun;
     }
 
-    String plural() {
+    public String plural() {
         return noun + "s";
-    }
-
-    Role role() {
-        return role;
-    }
-
-    Shape shape() {
-        return shape;
     }
 }

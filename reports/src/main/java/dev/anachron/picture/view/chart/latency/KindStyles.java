@@ -1,0 +1,28 @@
+package dev.anachron.picture.view.chart.latency;
+
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+
+/** The colour and the mark of each kind of operation. */
+final class KindStyles {
+    private KindStyles() {}
+
+    static Role role(OperationKind kind) {
+        return switch (kind) {
+            case READ -> Role.READ;
+            case WRITE -> Role.WRITE;
+            case TRANSACTION -> Role.UPDATE;
+            case LOCK -> Role.THIRD;
+        };
+    }
+
+    static Shape shape(OperationKind kind) {
+        return switch (kind) {
+            case READ -> Shape.CIRCLE;
+            case WRITE -> Shape.TRIANGLE;
+            case TRANSACTION -> Shape.SQUARE;
+            case LOCK -> Shape.DIAMOND;
+        };
+    }
+}

@@ -1,0 +1,221 @@
+package dev.anachron.report;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
+import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.measure.Deadline;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.measure.OperationLatency.Among;
+import dev.anachron.check.measure.Outages;
+import dev.anachron.check.measure.QueueGrowth;
+import dev.anachron.check.measure.RequestCount;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.ConsistencyLevel;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a reader must know before believing the numbers of a run. */
+public final class LoadNotices {
+    /** A client keeps its rate if it skips less than one request in this many. */
+    private static final int SKIPPED_ONE_IN = 10;
+
+    private static final int MANY_CLIENTS = 10;
+
+    private static final List<String> OF_AVAILABILITY = List.of("availability", "unavailable-for");
+
+    /** @param text a sentence without its capital and full stop */
+    public record Notice(String topic, String text) {}
+
+    private LoadNotices() {}
+
+    public static List<Notice> of(Judged judged) {
+        return Stream.of(
+                        overload(judged),
+                        rate(judged),
+                        survivors(judged),
+                        oneReplica(judged),
+                        deadline(judged),
+                        fewRequests(judged))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** {@code from 2 s to 10 s}; empty if the whole run is measured. */
+    public static Optional<String> window(Judged judged) {
+        Measuring measuring = judged.variant().setup().measuring();
+        Interval time = measuring.window().within(new Interval(0, judged.run().simulatedNanos()));
+        return measuring.hasWindow()
+                ? Optional.of("from " + SimTime.length(time.fromNanos()) + " to "
+                        + SimTime.length(time.toNanos()))
+                : Optional.empty();
+    }
+
+    /** A sentence for each group of variants whose differences changed no event. */
+    public static List<String> identical(Report report) {
+        Map<List<Object>, List<String>> byRun = new LinkedHashMap<>();
+        for (Judged one : report.variants()) {
+            byRun.computeIfAbsent(
+                            List.of(
+                                    one.run().trace().hash(),
+                                    one.variant().setup().measuring()),
+                            unused -> new ArrayList<>())
+                    .add(one.variant().name());
+        }
+        return byRun.values().stream()
+                .filter(names -> names.size() > 1)
+                .map(names -> "The variants " + Enumerations.all(names)
+                        + " ran identically: their differences changed no event.")
+                .toList();
+    }
+
+    private static Optional<Notice> overload(Judged judged) {
+        double growth = new QueueGrowth().measure(judged.dossier());
+        return growth > 0
+                ? Optional.of(
+                        new Notice(
+                                "overloaded",
+                                "the queue kept growing, by " + Digits.grouped(Math.round(growth))
+                                        + " messages per second, so the numbers depend on the length of the run"))
+                : Optional.empty();
+    }
+
+    /** Every client skips requests during an outage, which is no news unless the question is about load. */
+    private static Optional<Notice> rate(Judged judged) {
+        Dossier run = judged.dossier();
+        if (run.load().skipped().isEmpty()
+                || (!judged.run().faults().isEmpty()
+                        && asked(judged)
+                                .noneMatch(name -> Waits.isLatency(name)
+                                        || SelectedMeasure.wholeOf(name).equals("throughput")))) {
+            return Optional.empty();
+        }
+        Interval window = run.load().measuring().window();
+        Map<NodeId, Long> skips = new LinkedHashMap<>();
+        run.load().skipped().stream()
+                .filter(one -> window.contains(one.atNanos()))
+                .forEach(one -> skips.merge(one.client(), 1L, Long::sum));
+        List<NodeId> behind = new ArrayList<>();
+        long skipped = 0;
+        long offered = 0;
+        for (Map.Entry<NodeId, Long> client : skips.entrySet()) {
+            long due = client.getValue()
+                    + run.byClient().getOrDefault(client.getKey(), List.of()).stream()
+                            .filter(one -> window.contains(one.invokedNanos()))
+                            .count();
+            if (SKIPPED_ONE_IN * client.getValue() >= due) {
+                behind.add(client.getKey());
+                skipped += client.getValue();
+                offered += due;
+            }
+        }
+        // Among many slow clients, a few skip one of their few requests by chance.
+        if (skipped < Math.max(SKIPPED_ONE_IN, RequestCount.OFFERED.measure(run) / 50)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Notice(
+                "skipped",
+                (behind.size() == 1
+                                ? "the client " + behind.get(0) + " could not keep its"
+                                : Digits.grouped(behind.size()) + " clients could not keep their")
+                        + " rate, and skipped " + Digits.grouped(skipped) + " of "
+                        + Digits.grouped(offered)
+                        + " requests while waiting for answers; 'arrivals: open' sends them all"));
+    }
+
+    private static Optional<Notice> survivors(Judged judged) {
+        return judged.variant().expectations().stream()
+                .flatMap(one -> ShownLatency.of(one.subject(), judged.dossier()).stream())
+                .filter(shown -> shown.measure().among() == Among.ANSWERED
+                        && shown.measure().percentile() != null
+                        && (shown.value().over() || shown.withSkipped().isPresent()))
+                .map(ShownLatency::measure)
+                .findFirst()
+                .map(one -> new Notice(
+                        "left out",
+                        "the expectation on " + one.name() + " counts only answered requests; "
+                                + new OperationLatency(one.reads(), Among.OFFERED, one.percentile())
+                                        .name()
+                                + " counts all"));
+    }
+
+    private static Optional<Notice> oneReplica(Judged judged) {
+        Setup setup = judged.variant().setup();
+        if (setup.clients().size() < MANY_CLIENTS) {
+            return Optional.empty();
+        }
+        boolean anywhere =
+                setup.cluster().service(setup.cluster().shards().all().get(0)).writesAnywhere();
+        Set<NodeId> free = setup.clients().stream()
+                .map(Setup.ClientPlan::settings)
+                .filter(one -> one.sees().size() > 1
+                        && (anywhere
+                                || !List.of(ConsistencyLevel.STRONG, ConsistencyLevel.LEADER)
+                                        .contains(one.levels().reads())))
+                .map(ClientSettings::id)
+                .collect(Collectors.toSet());
+        List<NodeId> serving = judged.run().history().operations().stream()
+                .filter(one ->
+                        (anywhere || one.isRead()) && free.contains(one.client().owner()))
+                .flatMap(one -> Stream.ofNullable(one.servedBy()))
+                .distinct()
+                .toList();
+        return free.size() >= MANY_CLIENTS && serving.size() == 1
+                ? Optional.of(new Notice(
+                        "one replica",
+                        "all " + Digits.grouped(free.size()) + " clients that could choose asked "
+                                + serving.get(0)
+                                + "; 'routing: roaming' or 'sees: round-robin' spreads them"))
+                : Optional.empty();
+    }
+
+    private static Optional<Notice> deadline(Judged judged) {
+        Dossier run = judged.dossier();
+        if (Deadline.isGiven(run) || asked(judged).noneMatch(OF_AVAILABILITY::contains)) {
+            return Optional.empty();
+        }
+        return RequestAccount.of(run).stream()
+                .filter(one -> one.answered().size() >= RequestAccount.FEWEST
+                        && one.sent().answered().median().nanos() >= Deadline.nanos(run))
+                .findFirst()
+                .map(
+                        one -> new Notice(
+                                "deadline",
+                                "a typical " + one.kind().noun()
+                                        + " misses the default deadline of "
+                                        + SimTime.length(Deadline.nanos(run))
+                                        + ", so it counts as an outage during faults; 'measure.deadline' sets another"));
+    }
+
+    private static Optional<Notice> fewRequests(Judged judged) {
+        return asked(judged).noneMatch(OF_AVAILABILITY::contains)
+                ? Optional.empty()
+                : Outages.unobserved(judged.dossier())
+                        .map(pause -> new Notice(
+                                "uncertain",
+                                "too few requests to measure outages: no client asked for "
+                                        + SimTime.length(pause.nanos()) + " from "
+                                        + SimTime.moment(pause.fromNanos())));
+    }
+
+    private static Stream<String> asked(Judged judged) {
+        return Stream.concat(
+                Stream.of(judged.variant().setup().measuring().about()),
+                judged.variant().expectations().stream().map(Expectation::subject));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.anachron.report;
+
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureSentences;
+import dev.anachron.check.measure.RequestCount;
+import dev.anachron.check.measure.Throughput;
+import dev.anachron.check.measure.Utilisation;
+import dev.anachron.scenario.Setup;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The account of a run's requests and its load, in words. */
+public final class LoadSummary {
+    /** More clients, groups and regions than this are not listed one by one. */
+    private static final int NAMES_AT_MOST = 30;
+
+    private LoadSummary() {}
+
+    /** {@code 800 offered, 356 skipped, 444 answered from 2 s to 3 s}. */
+    public static String requests(Judged judged) {
+        return RequestCount.text(judged.dossier())
+                + LoadNotices.window(judged).map(time -> ", " + time).orElse("");
+    }
+
+    /** Empty for a run without a workload. */
+    public static Optional<String> load(Judged judged) {
+        Dossier run = judged.dossier();
+        if (run.load().loaded().nanos() == 0
+                || run.load().clients().values().stream()
+                        .allMatch(one -> one.workload().nanos() == 0)) {
+            return Optional.empty();
+        }
+        return Optional.of("throughput " + amount(new Throughput(), run) + ", busiest processor "
+                + amount(new Utilisation(false), run) + ", busiest disk "
+                + amount(new Utilisation(true), run));
+    }
+
+    private static String amount(Measure measure, Dossier run) {
+        return MeasureSentences.amount(measure.name(), measure.measure(run), measure.unit());
+    }
+
+    /** The groups, the regions and the clients, or as many of these kinds as are few enough to list. */
+    public static List<String> names(Judged judged) {
+        Setup setup = judged.variant().setup();
+        List<String> groups = List.copyOf(setup.measuring().groups().keySet());
+        List<String> all = Stream.concat(
+                        groups.stream(),
+                        setup.clients().stream().map(one -> one.settings().id().name()))
+                .distinct()
+                .toList();
+        return all.size() <= NAMES_AT_MOST
+                ? all
+                : groups.size() <= NAMES_AT_MOST ? groups : List.of();
+    }
+}

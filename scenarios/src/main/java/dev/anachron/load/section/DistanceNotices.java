@@ -1,0 +1,144 @@
+package dev.anachron.load.section;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ClientSettings.Pace;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.network.Topology;
+import dev.anachron.protocol.raft.RaftProtocol;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.GroupCommit;
+import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
+import dev.anachron.workload.register.RegisterWorkload;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Points out defaults that suit one room, but not the round trips of this scenario. */
+public final class DistanceNotices {
+    /** The settings of protocols within which a round trip must fit. */
+    private static final List<String> OF_NODES = List.of(
+            "election-timeout",
+            "failover-after",
+            "fetch-timeout",
+            "peer-timeout",
+            "replica-timeout",
+            "round",
+            "sync-limit",
+            "timeout");
+
+    private DistanceNotices() {}
+
+    /** @param written a valid variant */
+    public static void find(Mapping written, Setup setup, Problems problems) {
+        Setup.Cluster cluster = setup.cluster();
+        Set<NodeId> nodes = Set.copyOf(cluster.nodes());
+        Topology topology = setup.network().topology();
+        long amongNodes = nodes.size() < 2
+                ? 0
+                : topology.roundTripNanos(
+                        link -> nodes.contains(link.from()) && nodes.contains(link.to()));
+        Mapping given = Tree.mappingOf(written.value("cluster"), written.place());
+        for (Setting setting : cluster.protocol().settings()) {
+            String name = setting.name();
+            if (OF_NODES.contains(name)
+                    && cluster.settings().has(name)
+                    && !Tree.keysOf(given.value("settings")).contains(name)
+                    && UnusedSettings.matters(setting, setup)) {
+                long nanos = setting.kind() == Setting.Kind.DURATION_RANGE
+                        ? cluster.settings().range(name).lowNanos()
+                        : setting.kind() == Setting.Kind.DURATION
+                                ? cluster.settings().duration(name)
+                                : SimTime.NEVER;
+                notice(given, name, nanos, amongNodes, problems);
+            }
+        }
+        noticeSmallMessages(given, setup, amongNodes, problems);
+        Map<String, ClientSettings> byName = new HashMap<>();
+        setup.clients().stream()
+                .filter(plan -> !plan.hasSession())
+                .forEach(plan -> byName.put(plan.settings().id().name(), plan.settings()));
+        Set<String> told = new HashSet<>();
+        for (Tree item : Fields.items(written.value("clients"))) {
+            Mapping client = Tree.mappingOf(item, item.place());
+            ClientSettings one = byName.get(
+                    Tree.textOf(client.value("name")) + (client.find("count") == null ? "" : "1"));
+            if (one != null) {
+                long tripNanos = Math.max(
+                        cluster.service(cluster.shards().all().get(0)).writesAnywhere()
+                                ? 0
+                                : amongNodes,
+                        topology.roundTripNanos(link ->
+                                link.from().equals(one.id()) && one.sees().contains(link.to())));
+                String key = one.timeoutNanos() <= Math.max(tripNanos, one.retryNanos())
+                        ? "timeout"
+                        : "retry";
+                long nanos = key.equals("retry") ? one.retryNanos() : one.timeoutNanos();
+                if (client.find(key) == null && nanos <= tripNanos && told.add(key)) {
+                    notice(client, key, nanos, tripNanos, problems);
+                }
+            }
+        }
+    }
+
+    /** Without pipelining, a follower of Raft gets one full message per round trip, and may fall behind for ever. */
+    private static void noticeSmallMessages(
+            Tree cluster, Setup setup, long tripNanos, Problems problems) {
+        Settings settings = setup.cluster().settings();
+        if (!(setup.cluster().protocol() instanceof RaftProtocol raft)
+                || settings.has("entries-per-message")
+                || settings.flag("pipelining")
+                || GroupCommit.isOn(raft, settings)) {
+            return;
+        }
+        double most = RaftProtocol.ENTRIES_PER_MESSAGE * (double) SimTime.SECOND / tripNanos;
+        if (setup.clients().stream()
+                        .mapToDouble(client -> writesPerSecond(client, setup))
+                        .sum()
+                > most) {
+            problems.notice(
+                    cluster.place(),
+                    "with the default 'entries-per-message', the farthest follower gets at most "
+                            + Digits.grouped(Math.round(most))
+                            + " entries per second, and clients may write more; set a greater one, or 'group-commit'");
+        }
+    }
+
+    private static double writesPerSecond(Setup.ClientPlan client, Setup setup) {
+        Pace pace = client.settings().pace();
+        double perSecond = pace instanceof Pace.Rate rate
+                ? rate.perSecond()
+                : pace instanceof Pace.Think think
+                        ? SimTime.SECOND
+                                / (think.nanos()
+                                        + 4.0
+                                                * setup.network()
+                                                        .topology()
+                                                        .standard()
+                                                        .typicalNanos())
+                        : 0;
+        return perSecond
+                * (RegisterWorkload.KIND.equals(client.workload())
+                        ? 1 - client.workloadSettings().share("reads")
+                        : 1);
+    }
+
+    private static void notice(
+            Tree owner, String key, long nanos, long tripNanos, Problems problems) {
+        if (nanos <= tripNanos && tripNanos != SimTime.NEVER) {
+            problems.notice(
+                    owner.place(),
+                    "the default '" + key + "' of " + SimTime.length(nanos)
+                            + " leaves no time for a round trip of " + SimTime.length(tripNanos)
+                            + "; set a longer one");
+        }
+    }
+}

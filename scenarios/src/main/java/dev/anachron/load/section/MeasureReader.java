@@ -1,0 +1,84 @@
+package dev.anachron.load.section;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.text.Place;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads {@code measure:}, and checks the clients in names such as {@code latency.read.p99@europe}. */
+public final class MeasureReader {
+    public static final String KEY = "measure";
+
+    public static final List<Key> DECLARED = List.of(
+            new Key(
+                    "from",
+                    "The start of the measuring window, for example after a warm-up. Default: 0."),
+            new Key("until", "The end of that window. Default: the end of the run."),
+            new Key(
+                    "deadline",
+                    "A request that waits this long counts against availability. Default: six round trips of the"
+                            + " slowest link, but from 150ms to 1s."));
+
+    private MeasureReader() {}
+
+    public static Measuring read(Fields top, Parties parties, long durationNanos) {
+        Fields fields = top.section(KEY, Key.names(DECLARED));
+        Interval window = new Interval(
+                fields.read("from", Quantities::duration, 0L),
+                fields.read("until", Quantities::positiveDuration, SimTime.NEVER));
+        if (window.nanos() <= 0) {
+            top.problems()
+                    .add(
+                            fields.placeOf("until"),
+                            "the window ends before it begins; expected more than its 'from'");
+        } else if (window.fromNanos() >= durationNanos) {
+            // No refusal, since 'shrink' and 'hunt' shorten runs.
+            top.problems()
+                    .notice(
+                            fields.placeOf("from"),
+                            "the run ends at " + SimTime.span(durationNanos)
+                                    + ", so nothing is measured");
+        }
+        Set<String> clients = new LinkedHashSet<>(parties.clients());
+        SortedMap<String, List<NodeId>> groups = new TreeMap<>();
+        parties.regions()
+                .forEach((region, members) -> groups.put(
+                        region,
+                        Parties.ids(members.stream().filter(clients::contains).toList())));
+        groups.entrySet()
+                .removeIf(
+                        region -> region.getValue().isEmpty() || clients.contains(region.getKey()));
+        parties.groups().forEach((group, members) -> groups.put(group, Parties.ids(members)));
+        String about = Tree.textOf(top.find(ToldReader.ABOUT)).strip();
+        if (parties.certain()) {
+            List<String> known =
+                    Stream.concat(groups.keySet().stream(), clients.stream()).toList();
+            check(about, top.placeOf(ToldReader.ABOUT), known, top.problems());
+            Stream.of("expect", "published")
+                    .flatMap(key -> Tree.entriesOf(top.find(key)).stream())
+                    .forEach(entry -> check(entry.key(), entry.place(), known, top.problems()));
+        }
+        return new Measuring(
+                window, fields.read("deadline", Quantities::positiveDuration, 0L), groups, about);
+    }
+
+    private static void check(String measure, Place place, List<String> known, Problems problems) {
+        String name = SelectedMeasure.clientsOf(measure);
+        if (!name.isEmpty() && !known.contains(name)) {
+            problems.unknown(place, "client, group or region with clients", name, known);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.anachron.base;
+
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+
+/**
+ * How a run is measured. It changes neither the run nor the verdicts on its promises.
+ *
+ * @param window the time that counts for latency, load, staleness and availability
+ * @param deadlineNanos a request that waits this long counts against availability; 0 for the default
+ * @param groups the clients of each group and region
+ * @param about the measure or promise that the scenario's question is about; empty if it names none
+ */
+public record Measuring(
+        Interval window, long deadlineNanos, SortedMap<String, List<NodeId>> groups, String about) {
+    public static final Measuring WHOLE_RUN =
+            new Measuring(new Interval(0, SimTime.NEVER), 0, Collections.emptySortedMap(), "");
+
+    public boolean hasWindow() {
+        return !window.equals(WHOLE_RUN.window);
+    }
+
+    /** Tests for the client, group or region of this name, and its connections. The empty name means all. */
+    public Predicate<NodeId> clients(String name) {
+        Set<NodeId> members =
+                new LinkedHashSet<>(groups.getOrDefault(name, List.of(new NodeId(name))));
+        return client -> name.isEmpty() || members.contains(client.owner());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.anachron.check;
+
+/** A measure for the client, group or region of this name. */
+public record SelectedMeasure(ClientMeasure whole, String clients) implements Measure {
+    private static final char AT = '@';
+
+    /** The name of a measure without its clients. */
+    public static String wholeOf(String name) {
+        return name.indexOf(AT) < 0 ? name : name.substring(0, name.indexOf(AT));
+    }
+
+    /** The clients in the name of a measure; empty for all. */
+    public static String clientsOf(String name) {
+        return name.indexOf(AT) < 0 ? "" : name.substring(name.indexOf(AT) + 1);
+    }
+
+    /** The words that end a phrase about the measure of this name. */
+    public static String suffix(String name) {
+        return clientsOf(name).isEmpty() ? "" : " (" + clientsOf(name) + " only)";
+    }
+
+    @Override
+    public String name() {
+        return whole.name() + AT + clients;
+    }
+
+    @Override
+    public String summary() {
+        return whole.summary() + " Only for " + clients + ".";
+    }
+
+    @Override
+    public String unit() {
+        return whole.unit();
+    }
+
+    @Override
+    public double most() {
+        return whole.most();
+    }
+
+    @Override
+    public boolean moreIsBetter() {
+        return whole.moreIsBetter();
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        return whole.measure(run, clients);
+    }
+}

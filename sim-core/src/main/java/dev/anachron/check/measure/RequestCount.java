@@ -1,0 +1,66 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.base.Digits;
+import dev.anachron.check.AbstractMeasure;
+import dev.anachron.check.ClientMeasure;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.requests.RequestAccount;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** A class of the {@link RequestAccount}, for all kinds of operations together. */
+public final class RequestCount extends AbstractMeasure implements ClientMeasure {
+    public static final RequestCount OFFERED =
+            new RequestCount("offered", "were due", RequestAccount::offered);
+    public static final RequestCount SKIPPED =
+            new RequestCount("skipped", "a busy client did not send", RequestAccount::skipped);
+    public static final RequestCount ANSWERED =
+            new RequestCount("answered", "succeeded", one -> one.answered().size());
+
+    /** The first is the sum of the others. */
+    public static final List<RequestCount> ALL = List.of(
+            OFFERED,
+            SKIPPED,
+            ANSWERED,
+            new RequestCount(
+                    "refused", "were refused or aborted", one -> one.refused().size()),
+            new RequestCount("timed-out", "timed out", one -> one.timedOut().size()),
+            new RequestCount(
+                    "abandoned",
+                    "were given up early, or were overdue at the end",
+                    one -> one.abandoned().size()),
+            new RequestCount(
+                    "pending",
+                    "were under way at the end, and not overdue",
+                    RequestAccount::pending));
+
+    private final String word;
+    private final ToLongFunction<RequestAccount> count;
+
+    private RequestCount(String word, String meaning, ToLongFunction<RequestAccount> count) {
+        super("requests." + word, "How many requests " + meaning + ".");
+        this.word = word;
+        this.count = count;
+    }
+
+    /** {@code 800 offered, 356 skipped, 444 answered}. */
+    public static String text(Dossier run) {
+        return ALL.stream()
+                .filter(one -> one == OFFERED || one.measure(run) > 0)
+                .map(one ->
+                        Digits.grouped((long) one.measure(run)) + " " + one.word.replace('-', ' '))
+                .collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public boolean moreIsBetter() {
+        return this == OFFERED || this == ANSWERED;
+    }
+
+    @Override
+    public double measure(Dossier run, String clients) {
+        return (double)
+                RequestAccount.of(run, clients).stream().mapToLong(count).sum();
+    }
+}

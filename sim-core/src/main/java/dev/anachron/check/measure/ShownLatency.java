@@ -1,0 +1,87 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.check.requests.RequestAccount;
+import java.util.Optional;
+
+/** A latency as readers get it. A percentile "of reads" counts those without an answer, whichever measure was named. */
+public record ShownLatency(OperationLatency measure, RequestAccount account) {
+    /** Skipped requests are mentioned if they multiply the percentile by this, or are one in {@link #SKIPPED_ONE_IN}. */
+    private static final int FAR_LONGER = 2;
+
+    private static final int SKIPPED_ONE_IN = 10;
+
+    /** Empty if the measure is no latency, or has nothing to measure. */
+    public static Optional<ShownLatency> of(String name, Dossier run) {
+        return OperationLatency.named(name)
+                .map(one -> new ShownLatency(
+                        one, RequestAccount.of(run, one.reads(), SelectedMeasure.clientsOf(name))))
+                .filter(one -> one.counted().count() > 0);
+    }
+
+    private Quantiles counted() {
+        return measure.percentile() == null
+                ? account.sent().answered()
+                : measure.among() == OperationLatency.Among.OFFERED
+                        ? account.due()
+                        : account.sent();
+    }
+
+    /** Only answered requests have a mean. */
+    public Sample value() {
+        return in(counted());
+    }
+
+    private Sample in(Quantiles quantiles) {
+        Percentile percentile = measure.percentile();
+        return percentile == null
+                ? Sample.of(Math.round(quantiles.meanMillis() * SimTime.MILLI))
+                : quantiles.at(percentile.perMille() / 10.0);
+    }
+
+    /** {@code mean}, {@code median}, {@code p99.9}, {@code maximum}. */
+    public String statistic() {
+        Percentile percentile = measure.percentile();
+        if (percentile == null) {
+            return "mean";
+        }
+        return switch (percentile.perMille()) {
+            case 500 -> "median";
+            case 1000 -> "maximum";
+            default -> "p" + Digits.plain(percentile.perMille() / 10.0, 1);
+        };
+    }
+
+    /** The value with the skipped requests, if that is far worse. */
+    public Optional<Sample> withSkipped() {
+        return Optional.of(in(account.due()))
+                .filter(due -> !value().over()
+                        && (due.over() || due.nanos() > FAR_LONGER * value().nanos()));
+    }
+
+    /** What the value alone would hide, as a clause; empty if nothing. */
+    public Optional<String> reservation() {
+        String noun = account.kind().noun();
+        Optional<String> skipped = withSkipped()
+                .map(due -> "a " + noun + " waited " + account.sent().max().text() + ", and with "
+                        + Counts.grouped(account.skipped(), "skipped " + noun) + " the "
+                        + statistic() + " is " + due.text());
+        return account.losses()
+                .map(lost -> lost
+                        + withSkipped()
+                                .map(due -> ", and with skipped ones the " + statistic() + " is "
+                                        + due.text())
+                                .orElse(""))
+                .or(() -> skipped)
+                .or(() -> SKIPPED_ONE_IN * account.skipped() < account.offered()
+                        ? Optional.empty()
+                        : Optional.of("clients skipped " + Digits.grouped(account.skipped())
+                                + " of " + Counts.grouped(account.offered(), noun)));
+    }
+}

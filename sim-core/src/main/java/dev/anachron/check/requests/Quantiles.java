@@ -1,0 +1,101 @@
+package dev.anachron.check.requests;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * Percentiles of durations by the nearest rank: the p-th is the least sample that p percent do not exceed. Waits without an
+ * answer rank behind all answers.
+ */
+public final class Quantiles {
+    /**
+     * A duration.
+     *
+     * @param over whether no answer came in this time, so that it is only a lower bound
+     */
+    public record Sample(long nanos, boolean over) {
+        public static Sample of(long nanos) {
+            return new Sample(nanos, false);
+        }
+
+        public double millis() {
+            return SimTime.toMillis(nanos);
+        }
+
+        /** {@code 8.2 ms}, or {@code over 3.8 s}. */
+        public String text() {
+            return (over ? "over " : "")
+                    + (nanos < SimTime.SECOND
+                            ? Digits.brief(millis()) + " ms"
+                            : Digits.brief(nanos / (double) SimTime.SECOND) + " s");
+        }
+    }
+
+    /** The answers in order, then the other waits in order. */
+    private final long[] nanos;
+
+    private final int answers;
+
+    public Quantiles(List<Sample> samples) {
+        nanos = new long[samples.size()];
+        int front = 0;
+        int back = nanos.length;
+        for (Sample sample : samples) {
+            nanos[sample.over ? --back : front++] = sample.nanos;
+        }
+        answers = front;
+        Arrays.sort(nanos, 0, answers);
+        Arrays.sort(nanos, answers, nanos.length);
+    }
+
+    private Quantiles(long[] sorted) {
+        nanos = sorted;
+        answers = sorted.length;
+    }
+
+    /** Without the waits that had no answer. */
+    public Quantiles answered() {
+        return answers == nanos.length ? this : new Quantiles(Arrays.copyOf(nanos, answers));
+    }
+
+    public long count() {
+        return nanos.length;
+    }
+
+    /** The sample with this rank, from 0. A request without an answer is never shown as faster than one with it. */
+    public Sample ranked(int rank) {
+        return rank < answers
+                ? Sample.of(nanos[rank])
+                : new Sample(Math.max(nanos[rank], answers == 0 ? 0 : nanos[answers - 1]), true);
+    }
+
+    /** The sample that this percentage of all does not exceed. There must be at least one. */
+    public Sample at(double percentile) {
+        // The correction keeps a product like 56.999999999999996 from becoming the next rank.
+        return ranked(Math.max(0, (int) Math.ceil(percentile / 100 * nanos.length - 1e-9) - 1));
+    }
+
+    public Sample median() {
+        return at(50);
+    }
+
+    public Sample p99() {
+        return at(99);
+    }
+
+    public Sample max() {
+        return at(100);
+    }
+
+    public double meanMillis() {
+        return SimTime.toMillis(LongStream.of(nanos).sum()) / nanos.length;
+    }
+
+    /** The percentage of waits without an answer. */
+    public double percentOver() {
+        return answers == nanos.length ? 0 : 100.0 * (nanos.length - answers) / nanos.length;
+    }
+}

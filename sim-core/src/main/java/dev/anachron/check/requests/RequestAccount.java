@@ -1,0 +1,236 @@
+package dev.anachron.check.requests;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.trace.LoadCounts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What became of the requests of one kind that were due in the measuring window. Each is in exactly one class.
+ *
+ * @param answered those that succeeded
+ * @param timedOut those that their client gave up after its {@code timeout}
+ * @param abandoned the others without an answer: given up earlier, or overdue when the run ended
+ * @param refused those that were refused or aborted
+ * @param pending the number of those that were under way when the run ended, and not overdue
+ * @param sent the latencies of all that were sent, except pending ones
+ * @param due the same with estimates for the requests that busy clients skipped
+ */
+public record RequestAccount(
+        OperationKind kind,
+        List<Operation> answered,
+        List<Operation> timedOut,
+        List<Operation> abandoned,
+        List<Operation> refused,
+        long pending,
+        Quantiles sent,
+        Quantiles due) {
+    /** Fewer operations have no typical latency. */
+    public static final int FEWEST = 5;
+
+    private static final Question<Long> OVERDUE_NANOS = RequestAccount::overdueNanos;
+
+    /** @param clients the name of a client, group or region; empty for all */
+    private record ByKind(String clients) implements Question<List<RequestAccount>> {
+        @Override
+        public List<RequestAccount> answer(Dossier run) {
+            return Stream.of(OperationKind.values())
+                    .map(kind ->
+                            count(run, kind, command -> OperationKind.of(command) == kind, clients))
+                    .filter(one -> one.due.count() + one.pending > 0)
+                    .toList();
+        }
+    }
+
+    private record ReadsOrWrites(boolean reads, String clients)
+            implements Question<RequestAccount> {
+        @Override
+        public RequestAccount answer(Dossier run) {
+            return count(
+                    run,
+                    reads ? OperationKind.READ : OperationKind.WRITE,
+                    command -> !command.locks() && (command instanceof Command.Read) == reads,
+                    clients);
+        }
+    }
+
+    /** One for each kind of operation that has a latency. */
+    public static List<RequestAccount> of(Dossier run) {
+        return of(run, "").stream().filter(one -> one.sent.count() > 0).toList();
+    }
+
+    /** One for each kind that a client, group or region offered; the empty name means all. */
+    public static List<RequestAccount> of(Dossier run, String clients) {
+        return run.answer(new ByKind(clients));
+    }
+
+    /** As measures divide them: plain reads, or all other operations except those on locks. */
+    public static RequestAccount of(Dossier run, boolean reads, String clients) {
+        return run.answer(new ReadsOrWrites(reads, clients));
+    }
+
+    /** That of the reads; empty if there were none. */
+    public static Optional<RequestAccount> ofReads(Dossier run) {
+        return of(run).stream().filter(one -> one.kind == OperationKind.READ).findFirst();
+    }
+
+    private static RequestAccount count(
+            Dossier run, OperationKind kind, Predicate<Command> commands, String name) {
+        LoadCounts load = run.load();
+        Predicate<NodeId> clients = load.measuring().clients(name);
+        List<Operation> answered = new ArrayList<>();
+        List<Operation> timedOut = new ArrayList<>();
+        List<Operation> abandoned = new ArrayList<>();
+        List<Operation> refused = new ArrayList<>();
+        List<Sample> samples = new ArrayList<>();
+        long pending = 0;
+        for (Operation one : run.history().operations()) {
+            if (!commands.test(one.command())
+                    || one.process() == Operation.BEFORE_ALL
+                    || !load.measuring().window().contains(Math.max(0, one.invokedNanos()))
+                    || !clients.test(one.client())) {
+                continue;
+            }
+            if (isPending(one, run)) {
+                pending++;
+                continue;
+            }
+            Sample sample = sample(one, run);
+            samples.add(sample);
+            if (one.ok()) {
+                answered.add(one);
+            } else if (sample.nanos() >= load.client(one.client()).timeoutNanos()) {
+                timedOut.add(one);
+            } else {
+                (one.outcome() == Outcome.INFO ? abandoned : refused).add(one);
+            }
+        }
+        Quantiles sent = new Quantiles(samples);
+        boolean skipped = samples.addAll(SkippedRequests.estimates(run, commands, clients));
+        return new RequestAccount(
+                kind,
+                answered,
+                timedOut,
+                abandoned,
+                refused,
+                pending,
+                sent,
+                skipped ? new Quantiles(samples) : sent);
+    }
+
+    static Sample sample(Operation operation, Dossier run) {
+        return operation.ok()
+                ? Sample.of(operation.latencyNanos())
+                : new Sample(waitNanos(operation, run.endNanos()), true);
+    }
+
+    static boolean isPending(Operation operation, Dossier run) {
+        return operation.returnedNanos() == SimTime.NEVER
+                && waitNanos(operation, run.endNanos()) <= run.answer(OVERDUE_NANOS);
+    }
+
+    /** An open operation is overdue if it has waited longer than all others, or for a second and longer than 99 % of them. */
+    private static long overdueNanos(Dossier run) {
+        Quantiles ended = new Quantiles(run.history().operations().stream()
+                .filter(one -> one.returnedNanos() != SimTime.NEVER)
+                .map(one -> Sample.of(one.latencyNanos()))
+                .toList());
+        return ended.count() == 0
+                ? 0
+                : Math.min(
+                        ended.max().nanos(),
+                        Math.max(SimTime.SECOND, ended.p99().nanos()));
+    }
+
+    /** How long its client waited for it. */
+    public static long waitNanos(Operation operation, long endNanos) {
+        return (operation.returnedNanos() == SimTime.NEVER ? endNanos : operation.returnedNanos())
+                - operation.invokedNanos();
+    }
+
+    /** The number of all requests that were due. */
+    public long offered() {
+        return due.count() + pending;
+    }
+
+    /** The number of those that a client with a rate did not send, since it was busy. */
+    public long skipped() {
+        return due.count() - sent.count();
+    }
+
+    /** Whether a client waited for any of them to the end. */
+    public boolean measured() {
+        return sent.count() > refused.size();
+    }
+
+    /** Those that got not even a refusal. */
+    public List<Operation> unanswered() {
+        return Stream.concat(timedOut.stream(), abandoned.stream()).toList();
+    }
+
+    /** The words for what happened to those that did not succeed. */
+    public String fate() {
+        return fate(Stream.of(this));
+    }
+
+    /** The same for several kinds or variants together. */
+    public static String fate(Stream<RequestAccount> accounts) {
+        List<RequestAccount> all = accounts.toList();
+        if (all.stream().allMatch(one -> one.abandoned.isEmpty() && one.refused.isEmpty())) {
+            return "timed out";
+        }
+        return all.stream().allMatch(one -> one.unanswered().isEmpty())
+                ? "failed"
+                : "got no answer";
+    }
+
+    /** {@code 190 of 535 reads timed out}; empty if all succeeded. */
+    public Optional<String> losses() {
+        long lost = sent.count() - answered.size();
+        return lost == 0
+                ? Optional.empty()
+                : Optional.of(Digits.grouped(lost) + " of "
+                        + Counts.grouped(sent.count(), kind.noun()) + " " + fate());
+    }
+
+    /** Whether the skipped requests change the picture. */
+    public boolean omissionMatters() {
+        return omissionHidesOutage() || omissionHidesTail();
+    }
+
+    public boolean omissionHidesOutage() {
+        return due.percentOver() > 1.5 * sent.percentOver();
+    }
+
+    public boolean omissionHidesTail() {
+        return measured() && due.p99().nanos() > 2 * sent.p99().nanos();
+    }
+
+    /** Tests whether an operation was sent before the first of several answers, while the cluster was starting. */
+    public Predicate<Operation> startUp() {
+        long firstNanos = answered.size() < FEWEST
+                ? 0
+                : answered.stream().mapToLong(Operation::returnedNanos).min().orElse(0);
+        return operation -> operation.invokedNanos() < firstNanos;
+    }
+
+    /** Whether only operations of the {@link #startUp} waited this long. */
+    public boolean isOfStartUp(Sample sample) {
+        return (sample.over()
+                        ? Stream.concat(unanswered().stream(), refused.stream())
+                        : answered.stream().filter(one -> one.latencyNanos() >= sample.nanos()))
+                .allMatch(startUp());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.anachron.check.requests;
+
+import dev.anachron.base.BinarySearch;
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.LoadCounts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Estimates the latencies of the requests that clients with a {@code rate} skipped. Without them an outage counts as a few
+ * slow operations (Gil Tene's "coordinated omission").
+ *
+ * <p>A skipped request fares like the next one of its kind that the client did send. If it was due during an operation of
+ * that kind, it does not end before that operation. The queues that it would have caused are unknown.
+ */
+final class SkippedRequests {
+    private SkippedRequests() {}
+
+    static List<Sample> estimates(
+            Dossier run, Predicate<Command> commands, Predicate<NodeId> clients) {
+        Map<NodeId, List<Operation>> sent = new LinkedHashMap<>();
+        List<Sample> samples = new ArrayList<>();
+        for (LoadCounts.Skipped one : run.load().skipped()) {
+            if (commands.test(one.command())
+                    && run.load().measuring().window().contains(one.atNanos())
+                    && clients.test(one.client())) {
+                samples.add(estimate(
+                        one.atNanos(),
+                        sent.computeIfAbsent(
+                                one.client(), client -> examples(client, commands, run)),
+                        run));
+            }
+        }
+        return samples;
+    }
+
+    /** Those of the same kind; any, if the client never got to send one. */
+    private static List<Operation> examples(
+            NodeId client, Predicate<Command> commands, Dossier run) {
+        List<Operation> all = run.byClient().getOrDefault(client, List.of());
+        List<Operation> alike = all.stream()
+                .filter(one -> commands.test(one.command()) && !RequestAccount.isPending(one, run))
+                .toList();
+        return alike.isEmpty() ? all : alike;
+    }
+
+    private static Sample estimate(long dueNanos, List<Operation> sent, Dossier run) {
+        int next = BinarySearch.firstIndex(sent, one -> one.invokedNanos() > dueNanos);
+        long leftNanos = next == 0
+                ? 0
+                : Math.min(sent.get(next - 1).returnedNanos(), run.endNanos()) - dueNanos;
+        Sample like = sent.isEmpty()
+                ? new Sample(0, true)
+                : RequestAccount.sample(sent.get(Math.min(next, sent.size() - 1)), run);
+        return new Sample(Math.max(leftNanos, like.nanos()), like.over());
+    }
+}

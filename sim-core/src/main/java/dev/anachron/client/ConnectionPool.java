@@ -1,0 +1,19 @@
+package dev.anachron.client;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+
+/**
+ * The further connections of an open client (Schroeder, Wierman and Harchol-Balter, "Open versus closed", 2006). Each is a
+ * client with one operation at a time, so protocols recognise its retries and checkers its order as they do for any other.
+ */
+public interface ConnectionPool {
+    /** Gives the command to an idle or a new connection; false if there are too many. */
+    boolean send(Command command);
+
+    /** The connection has ended its operation. */
+    void release(NodeId connection);
+
+    /** A process number that the history does not have yet. */
+    int nextProcess();
+}

@@ -1,0 +1,67 @@
+package dev.anachron.client;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A client's operation under way. */
+final class Waiting {
+    final int operation;
+    final Request request;
+    /** The session with the nodes that can answer it. */
+    final Session session;
+    /** Whether it is an operation of the workload, which may continue after its end. */
+    final boolean ofWorkload;
+
+    final Attempts attempts = new Attempts();
+    /** The answers so far; null if one answer is enough. */
+    final @Nullable Answers answers;
+
+    NodeId asked;
+
+    /** The leader that its first retry made the client forget. */
+    @Nullable
+    NodeId doubted;
+
+    /** The nodes that it asked before that one. */
+    final List<NodeId> tried = new ArrayList<>();
+
+    /** The number of answers from replicas that were behind. */
+    long behind;
+
+    Waiting(
+            int operation,
+            Request request,
+            Session session,
+            int answersNeeded,
+            NodeId asked,
+            boolean ofWorkload) {
+        this.answers = answersNeeded > 1 ? new Answers(answersNeeded) : null;
+        this.operation = operation;
+        this.request = request;
+        this.session = session;
+        this.asked = asked;
+        this.ofWorkload = ofWorkload;
+    }
+
+    void asks(NodeId node) {
+        if (!node.equals(asked) && !tried.contains(asked)) {
+            tried.add(asked);
+        }
+        asked = node;
+        session.asked(node);
+    }
+
+    /** If an earlier attempt is answered, the retries were needless, and say nothing against that node or the leader. */
+    void stayWith(NodeId from, Response.Done done) {
+        if (!from.equals(asked) && session.reachable().contains(from)) {
+            session.asked(from);
+        }
+        if (done.attempt() == 1 && session.leader() == null) {
+            session.leaderIs(doubted);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.anachron.protocol.raft;
+
+import dev.anachron.protocol.raft.RaftMessage.AppendEntries;
+import dev.anachron.protocol.raft.RaftMessage.AppendReply;
+import dev.anachron.spi.Message;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Several entries in one AppendEntries, and one answer to several (dissertation, section 10.2.2). */
+final class Batching {
+    private Batching() {}
+
+    static @Nullable Message combine(Message first, Message second, int entriesAtMost) {
+        if (first instanceof AppendEntries one
+                && second instanceof AppendEntries next
+                && one.term() == next.term()) {
+            return entries(one, next, entriesAtMost);
+        }
+        if (first instanceof AppendReply one
+                && second instanceof AppendReply next
+                && one.term() == next.term()
+                && one.success()
+                && next.success()) {
+            return new AppendReply(
+                    next.term(),
+                    true,
+                    Math.max(one.index(), next.index()),
+                    Math.max(one.round(), next.round()));
+        }
+        return null;
+    }
+
+    /** A leader never changes its entries within a term, so the two agree where they overlap. */
+    private static @Nullable Message entries(
+            AppendEntries one, AppendEntries next, int entriesAtMost) {
+        long before = next.previous().position() - one.previous().position();
+        if (before < 0
+                || before > one.entries().size()
+                || next.lastNewIndex() < one.lastNewIndex()
+                || before + next.entries().size() > entriesAtMost) {
+            return null;
+        }
+        if (before == 0) {
+            return next;
+        }
+        List<LogEntry> entries = new ArrayList<>(one.entries().subList(0, (int) before));
+        entries.addAll(next.entries());
+        return new AppendEntries(
+                next.term(),
+                one.previous(),
+                entries,
+                next.leaderCommit(),
+                next.round(),
+                next.closedNanos());
+    }
+}

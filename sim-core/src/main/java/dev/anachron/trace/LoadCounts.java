@@ -1,0 +1,57 @@
+package dev.anachron.trace;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the engine counted about the load of a run, beside its events. None of it is in the hash.
+ *
+ * @param roundTripNanos the typical round trip of the slowest link
+ * @param loaded the part of the measuring window in which workloads ran
+ * @param skipped the requests that were due while their client was busy, in the order of time
+ * @param nodes the work of each node while it was loaded
+ */
+public record LoadCounts(
+        Measuring measuring,
+        long roundTripNanos,
+        Interval loaded,
+        Map<NodeId, Client> clients,
+        List<Skipped> skipped,
+        List<Work> nodes) {
+    /** For a history without a run. */
+    public static final LoadCounts NONE = new LoadCounts(
+            Measuring.WHOLE_RUN,
+            0,
+            Measuring.WHOLE_RUN.window(),
+            Collections.emptyMap(),
+            List.of(),
+            List.of());
+
+    /** The loaded time is divided into this many equal slices. */
+    public static final int SLICES = 8;
+
+    /**
+     * @param workload the time in which it sends at its own pace; without length if it has no such workload
+     * @param blind whether that workload draws its requests regardless of the answers
+     */
+    public record Client(long timeoutNanos, Interval workload, boolean blind) {
+        private static final Client UNKNOWN = new Client(SimTime.NEVER, new Interval(0, 0), false);
+    }
+
+    public record Skipped(long atNanos, NodeId client, Command command) {}
+
+    /** @param longestQueues the most messages that waited for the node, in each slice */
+    public record Work(
+            NodeId node, long processorNanos, long diskNanos, List<Integer> longestQueues) {}
+
+    /** The client of this name, or the one that has this connection. */
+    public Client client(NodeId id) {
+        return clients.getOrDefault(id.owner(), Client.UNKNOWN);
+    }
+}
