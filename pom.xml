@@ -53,7 +53,6 @@
     <jfreechart.version>1.5.6</jfreechart.version>
     <jte-runtime.version>3.2.4</jte-runtime.version>
     <jte-plugin.version>3.2.3</jte-plugin.version>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <endive.version>1.2.0</endive.version>
     <commonmark.version>0.33.0</commonmark.version>
     <!-- The release that TeaVM uses. -->
@@ -174,11 +173,6 @@
         <groupId>gg.jte</groupId>
         <artifactId>jte-runtime</artifactId>
         <version>${jte-runtime.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.hdrhistogram</groupId>
-        <artifactId>HdrHistogram</artifactId>
-        <version>${hdrhistogram.version}</version>
       </dependency>
 
       <dependency>

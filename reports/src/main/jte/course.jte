@@ -29,6 +29,17 @@
 </ul>
 </section>
 @endif
+@if(!page.experiments().isEmpty())
+<section id="experiments">
+<h2>Experiments</h2>
+<p class="story">Each runs many seeds and settings, and draws its answer as a curve.</p>
+<ul class="sayings">
+@for(var experiment : page.experiments())
+<li><strong><a href="${experiment.file()}">${experiment.question()}</a></strong><p>${experiment.answer()}</p></li>
+@endfor
+</ul>
+</section>
+@endif
 @if(!page.advice().isEmpty())
 <section id="choose">
 <h2>What is your data?</h2>

@@ -35,6 +35,7 @@
 @if(page.isIndex())
 @if(!page.chapters().isEmpty())<a href="#course">${Counts.of(page.lessons(), "lesson")}</a>@endif
 @if(!page.challenges().isEmpty())<a href="#break-it">Break it</a>@endif
+@if(!page.experiments().isEmpty())<a href="#experiments">Experiments</a>@endif
 @if(!page.advice().isEmpty())<a href="#choose">What is your data?</a>@endif
 @if(page.asks())<a href="#questions">Exam questions</a>@endif
 @endif

@@ -14,21 +14,42 @@
 <style>$unsafe{inlined.style()}</style>
 </head>
 <body>
-<a class="skip" href="#promises">Skip to how often promises were broken</a>
+<a class="skip" href="#answer">Skip to the table of results</a>
 <header class="answer">
 <p class="kicker">Anachron · ${page.title()}</p>
 <h1>${page.question()}</h1>
-<p class="lead">@template.badge(badge = page.met()) ${page.runs()} runs, seeds ${page.seeds()}. An interval says where the probability behind a share most likely lies: so it does for 95 of 100 such sweeps.</p>
-<p class="facts"><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
+<p class="lead">${page.answer()}<span class="second">@if(!page.expectations().isEmpty() || !page.failures().isEmpty())@template.badge(badge = page.met()) @endif${page.summary().winners().orElse("")}</span></p>
+<p class="facts"><span>${page.runs()} runs, seeds ${page.seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
 </header>
 <nav aria-label="Sections">
+<a href="#answer">Results</a>
 <a href="#promises">Promises</a>
-<a href="#expectations">Expectations</a>
+@if(!page.expectations().isEmpty())<a href="#expectations">Expectations</a>@endif
 <a href="#numbers">Numbers</a>
 @if(!page.beside().isEmpty())<a href="#beside">Seed by seed</a>@endif
 @if(!page.failures().isEmpty())<a href="#failures">Failures</a>@endif
 </nav>
 <main>
+<section aria-label="Charts">
+<div class="charts">
+@for(var chart : page.charts())
+<figure class="chart"><div class="scroll" tabindex="0">$unsafe{chart}</div></figure>
+@endfor
+</div>
+</section>
+<section id="answer">
+<h2>Results</h2>
+<p class="note">Each number is a mean over the seeds. Its interval contains the true mean in about 95 of 100 such sweeps. Percentiles count requests without an answer as the slowest.</p>
+@for(var table : page.tables())
+<div class="scroll" tabindex="0"><table class="sweep results">
+<thead><tr>@for(var heading : table.headings())<th scope="col">${heading}</th>@endfor<th scope="col">typical run</th></tr></thead>
+<tbody>
+@for(var row : table.rows())
+<tr>@for(var field : row.fields())<td>${field}</td>@endfor<td><code>${row.command()}</code></td></tr>
+@endfor
+</tbody></table></div>
+@endfor
+</section>
 @if(!page.summary().idle().isEmpty())<section>
 @for(var idle : page.summary().idle().entrySet())<p class="note">${idle.getKey()} ran the very same as ${idle.getValue()}: the value has no effect, or the variant sets its own.</p>
 @endfor
@@ -37,7 +58,7 @@
 <h2>How often was a promise broken?</h2>
 @if(page.promises().isEmpty())<p>No run broke any.</p>@endif
 @for(var promise : page.promises())
-<h3>${promise.name()}</h3>
+<details class="more" open="${promise.name().equals(page.summary().curves().answer().quantity().name())}"><summary><h3>${promise.name()}</h3></summary>
 <div class="scroll" tabindex="0"><table class="sweep">
 <thead><tr><th scope="col">runs of</th><th scope="col"><span class="scale"><span>0 %</span><span>50 %</span><span>100 %</span></span></th><th scope="col">broken by</th><th scope="col">with seed</th></tr></thead>
 <tbody>
@@ -48,18 +69,19 @@
 <td>@template.sweepruns(runs = row.runs())</td></tr>
 @endfor
 </tbody></table></div>
+</details>
 @endfor
 </section>
-<section id="expectations">
+@if(!page.expectations().isEmpty())<section id="expectations">
 <h2>What was expected</h2>
 <div class="scroll" tabindex="0"><table class="sweep">
-<thead><tr><th scope="col">of</th><th scope="col">expected</th><th scope="col"></th><th scope="col">came</th><th scope="col">otherwise with seed</th></tr></thead>
+<thead><tr><th scope="col">of</th><th scope="col">expected</th><th scope="col"></th><th scope="col">actual</th><th scope="col">otherwise with seed</th></tr></thead>
 <tbody>
 @for(var row : page.expectations())
 <tr><th scope="row">${row.cell()}</th><td><code>${row.text()}</code> ${row.sense()}</td><td>@template.badge(badge = row.met())</td><td>${row.said()}</td><td>@template.sweepruns(runs = row.unmet())</td></tr>
 @endfor
 </tbody></table></div>
-</section>
+</section>@endif
 <section id="numbers">
 <h2>Numbers over the seeds</h2>
 <p class="note">A line from the least to the most, a box from the 5th to the 95th percentile, a mark at the median; the same scale for all rows of a number.</p>
@@ -74,7 +96,7 @@
 </section>
 @if(!page.beside().isEmpty())<section id="beside">
 <h2>Seed by seed</h2>
-<p class="note">Variants of a seed run from the same random streams: what differs between them is owed to the variant. Mean difference with its 95 % interval; in bold where the interval leaves out nought.</p>
+<p class="note">The mean difference between runs with the same seed, with its 95 % interval. It is bold if the interval leaves out zero, which also happens by chance in one row of twenty.</p>
 @for(var beside : page.beside())
 <details class="more"><summary><h3>${beside.title()}</h3></summary>
 @for(var promise : beside.promises())<p>${promise}</p>@endfor

@@ -3,12 +3,16 @@ package dev.anachron.export;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.result.Content;
-
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one operation per line (RFC 4180) after a line of names. Unknown values are empty. Times
@@ -17,42 +21,39 @@ import java.util.stream.Collectors;
 final class OperationsCsv {
     private static final String NAMES =
             "id,client,process,f,key,argument,invokedNanos,returnedNanos,"
-                    + "outcome,value,version,servedBy\r\n";
+                    + "outcome,value,version,servedBy,stalenessNanos,missedWrites\r\n";
 
     private OperationsCsv() {}
 
     static Content of(Run run) {
         return Content.lines(out -> {
             out.append(NAMES);
+            Map<Integer, ReadStaleness> reads = new HashMap<>();
+            Staleness.of(new Dossier(run.history(), run.trace()))
+                    .forEach(one -> reads.put(one.read().id(), one));
             for (Operation operation : run.history().operations()) {
-                out.append(line(operation)).append("\r\n");
+                out.append(line(operation, reads.get(operation.id())));
             }
         });
     }
 
-    private static String line(Operation o) {
+    private static String line(Operation o, @Nullable ReadStaleness read) {
         boolean never = o.returnedNanos() == SimTime.NEVER;
         NodeId servedBy = o.servedBy();
-        return List.of(
-                        Integer.toString(o.id()),
-                        o.client().name(),
-                        Integer.toString(o.process()),
-                        o.command().function(),
-                        o.command().key(),
-                        o.command().argument(),
-                        Long.toString(o.invokedNanos()),
-                        never ? "" : Long.toString(o.returnedNanos()),
-                        o.outcome().text(),
-                        o.ok() ? o.value().text() : "",
-                        o.version().equals(Version.NONE) ? "" : o.version().toString(),
-                        servedBy == null ? "" : servedBy.name())
-                .stream()
-                .map(OperationsCsv::field)
-                .collect(Collectors.joining(","));
-    }
-
-    private static String field(String text) {
-        boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-        return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
+        return Csv.row(List.of(
+                Integer.toString(o.id()),
+                o.client().name(),
+                Integer.toString(o.process()),
+                o.command().function(),
+                o.command().key(),
+                o.command().argument(),
+                Long.toString(o.invokedNanos()),
+                never ? "" : Long.toString(o.returnedNanos()),
+                o.outcome().text(),
+                o.ok() ? o.value().text() : "",
+                o.version().equals(Version.NONE) ? "" : o.version().toString(),
+                servedBy == null ? "" : servedBy.name(),
+                read == null ? "" : Long.toString(read.staleNanos()),
+                read == null ? "" : Integer.toString(read.missedWrites())));
     }
 }

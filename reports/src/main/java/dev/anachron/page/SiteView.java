@@ -5,7 +5,6 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
-
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -35,6 +34,7 @@ public record SiteView(
         String course,
         List<Chapter> chapters,
         List<BreakIt> challenges,
+        List<Experiment> experiments,
         List<Advice> advice,
         List<Saying> sayings,
         List<Family> families) {
@@ -57,6 +57,9 @@ public record SiteView(
 
     /** A "Break it" exercise. */
     public record BreakIt(String name, String file, String title, String task) {}
+
+    /** The page of a scenario's own sweep. */
+    public record Experiment(String file, String question, String answer) {}
 
     /** A part of the course. */
     public record Chapter(String title, List<Step> steps) {

@@ -1,8 +1,14 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.sweep.SweepCharts;
+import dev.anachron.sweep.AnswerTable;
+import dev.anachron.sweep.CurveSentence;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
@@ -26,14 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record SweepView(
         Summary summary,
-        String question,
         List<Promise> promises,
         List<Expectation> expectations,
         List<Numbers> numbers,
         List<Numbers> more,
         List<Beside> beside,
         List<Failure> failures) {
-    /** The measures that are always visible. The others are collapsed. */
+    /** The measures that are visible if they vary, and if the scenario asks for no number. */
     private static final Set<String> ASKED = Set.of(
             "availability",
             "elections",
@@ -47,6 +52,9 @@ public record SweepView(
             "unavailable-for");
 
     private static final double WIDTH = 300;
+
+    /** Further differences are only in the summary. */
+    private static final int PAIRS_AT_MOST = 200;
 
     /** A promise with the frequency of its violations in each cell. */
     public record Promise(String name, List<Row> rows) {}
@@ -103,7 +111,7 @@ public record SweepView(
     public record Failure(String cell, String how, Runs runs) {}
 
     /** The page for a sweep. */
-    public static SweepView of(Summary summary, String question) {
+    public static SweepView of(Summary summary) {
         List<Numbers> all = numbers(summary.tallies());
         Set<String> expected = summary.tallies().stream()
                 .flatMap(tally -> tally.cell().expectations().stream())
@@ -111,17 +119,50 @@ public record SweepView(
                 .collect(Collectors.toSet());
         return new SweepView(
                 summary,
-                question,
                 promises(summary.tallies(), expected),
                 summary.tallies().stream().flatMap(SweepView::expectations).toList(),
-                all.stream().filter(one -> asked(one, expected)).toList(),
-                all.stream().filter(one -> !asked(one, expected)).toList(),
-                summary.pairs().stream().map(SweepView::beside).toList(),
+                all.stream().filter(one -> asked(one, expected, summary)).toList(),
+                all.stream().filter(one -> !asked(one, expected, summary)).toList(),
+                Stream.concat(summary.pairs().stream(), summary.steps().stream())
+                        .limit(PAIRS_AT_MOST)
+                        .map(SweepView::beside)
+                        .toList(),
                 summary.tallies().stream().flatMap(SweepView::failures).toList());
     }
 
-    private static boolean asked(Numbers numbers, Set<String> expected) {
-        return ASKED.contains(numbers.name()) || expected.contains(numbers.name());
+    private static boolean asked(Numbers numbers, Set<String> expected, Summary summary) {
+        return expected.contains(numbers.name())
+                || (summary.curves().answer().quantity().isChance()
+                        && ASKED.contains(numbers.name())
+                        && summary.tallies().stream()
+                                        .flatMap(tally -> Stream.ofNullable(
+                                                tally.measures().get(numbers.name())))
+                                        .flatMap(spread -> Stream.of(spread.least(), spread.most()))
+                                        .distinct()
+                                        .count()
+                                > 1);
+    }
+
+    public String question() {
+        return summary.topic().question().isEmpty() ? title() : summary.topic().question();
+    }
+
+    public String answer() {
+        return CurveSentence.of(summary.curves().answer());
+    }
+
+    public List<AnswerTable> tables() {
+        return summary.curves().asked().stream()
+                .map(curve -> AnswerTable.of(curve, Checkers.all().size()))
+                .toList();
+    }
+
+    /** Each as SVG, the answer first. */
+    public List<String> charts() {
+        return SweepCharts.of(summary).entrySet().stream()
+                .map(chart -> Svg.render(
+                        chart.getValue().drawing(SweepCharts.source(summary)), chart.getKey()))
+                .toList();
     }
 
     public String version() {
@@ -129,7 +170,7 @@ public record SweepView(
     }
 
     public String title() {
-        return summary.design().scenario() + " over " + summary.seeds() + " seeds";
+        return summary.design().scenario() + " over " + Counts.of(summary.seeds(), "seed");
     }
 
     /** For example {@code 1..200}. */
@@ -281,9 +322,9 @@ public record SweepView(
         List<String> promises = new ArrayList<>();
         paired.promises()
                 .forEach((promise, split) -> promises.add(promise + ": broken by "
-                        + paired.other().variant() + " alone with "
+                        + paired.other().title() + " alone with "
                         + split.otherAlone() + " seeds, by "
-                        + paired.base().variant() + " alone with "
+                        + paired.base().title() + " alone with "
                         + split.baseAlone()));
         List<Differs> rows = new ArrayList<>();
         paired.measures().forEach((name, difference) -> {
@@ -295,7 +336,7 @@ public record SweepView(
             }
         });
         return new Beside(
-                paired.other().title() + " less " + paired.base().variant(), promises, rows);
+                paired.other().title() + " minus " + paired.base().title(), promises, rows);
     }
 
     private static Stream<Failure> failures(Tally tally) {

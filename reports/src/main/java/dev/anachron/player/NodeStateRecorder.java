@@ -10,7 +10,6 @@ import dev.anachron.trace.Clocks;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -32,7 +31,7 @@ final class NodeStateRecorder {
         LogRows logs = new LogRows(shots, words);
         HoldingRows holdings = new HoldingRows(shots, words);
         LeaseRows leases = new LeaseRows(shots, words, clocks);
-        for (TraceEvent event : run.trace().events()) {
+        for (TraceEvent event : run.trace().events().insights()) {
             clocks.take(event);
             states.take(event);
         }

@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Interval;
@@ -12,6 +13,7 @@ import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.OperationLatency.Among;
 import dev.anachron.check.measure.Outages;
+import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.QueueGrowth;
 import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.ShownLatency;
@@ -49,6 +51,7 @@ public final class LoadNotices {
                         overload(judged),
                         rate(judged),
                         survivors(judged),
+                        fewSamples(judged),
                         oneReplica(judged),
                         deadline(judged),
                         fewRequests(judged))
@@ -152,6 +155,20 @@ public final class LoadNotices {
                                 + new OperationLatency(one.reads(), Among.OFFERED, one.percentile())
                                         .name()
                                 + " counts all"));
+    }
+
+    private static Optional<Notice> fewSamples(Judged judged) {
+        return ShownLatency.of(judged.variant().setup().measuring().about(), judged.dossier())
+                .flatMap(shown -> Optional.ofNullable(shown.measure().percentile())
+                        .filter(one -> one.perMille() > Percentile.P50.perMille()
+                                && shown.account().sent().count() < one.fewestSamples())
+                        .map(one -> new Notice(
+                                "uncertain",
+                                "the " + shown.statistic() + " is from only "
+                                        + Counts.grouped(
+                                                shown.account().sent().count(),
+                                                shown.account().kind().noun())
+                                        + ", and needs " + Digits.grouped(one.fewestSamples()))));
     }
 
     private static Optional<Notice> oneReplica(Judged judged) {

@@ -12,7 +12,6 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Invoked;
-
 import java.io.IOException;
 import java.io.Writer;
 import java.util.HashMap;
@@ -92,7 +91,7 @@ public final class HistoryEdn {
         }
         return Content.lines(out -> {
             HistoryEdn edn = new HistoryEdn(run, out);
-            for (TraceEvent event : run.trace().events()) {
+            for (TraceEvent event : run.trace().events().insightsAndCalls()) {
                 edn.event(event);
             }
         });

@@ -80,6 +80,11 @@ public record StoredResult(
      */
     public static StoredResult read(Path place) throws DamagedResultException {
         Path file = Files.isDirectory(place) ? place.resolve(ResultFiles.RESULT) : place;
+        if (Files.exists(place.resolve(SweepFolder.LINES))) {
+            throw new DamagedResultException(place
+                    + " is a sweep; expected the result of a run. A sweep writes its table to "
+                    + SweepFolder.TABLE);
+        }
         JsonNode node = parse(file);
         if (intAt(node, "format", file) != ResultJson.FORMAT) {
             throw new DamagedResultException(file + ": is not of format " + ResultJson.FORMAT

@@ -10,6 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +113,18 @@ public record StoredSweep(Path folder, Design design, long seeds) {
         @Override
         public void close() throws IOException {
             in.close();
+        }
+
+        Stream<RunLine> stream() {
+            return StreamSupport.stream(
+                            Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED), false)
+                    .onClose(() -> {
+                        try {
+                            close();
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    });
         }
     }
 }

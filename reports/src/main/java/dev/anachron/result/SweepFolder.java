@@ -5,6 +5,7 @@ import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.channels.FileChannel;
@@ -16,11 +17,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -37,17 +41,20 @@ public final class SweepFolder implements AutoCloseable {
     public static final String SUMMARY = "summary.json";
     public static final String PAGE = "report.html";
     public static final String SCENARIO = "scenario.yaml";
+    public static final String TABLE = "sweep.csv";
+    public static final String CHARTS = "charts";
     private static final String UNFINISHED = "unfinished";
     private static final String DESIGN = "design.json";
     private static final String EARLY = "early.jsonl";
     private static final String RUNNING = "running";
-    private static final List<String> OURS = List.of(LINES, SUMMARY, PAGE, SCENARIO, UNFINISHED);
+    private static final List<String> OURS =
+            List.of(LINES, SUMMARY, PAGE, SCENARIO, TABLE, CHARTS, UNFINISHED);
 
     private final Path named;
     private final Path target;
     private final Design design;
     private final List<Writer> writers = new ArrayList<>();
-    private final SortedMap<Long, List<RunLine>> early = new TreeMap<>();
+    private final Map<List<Object>, RunLine> early = new HashMap<>();
     private long seeds;
     private @Nullable String discardedVersion;
     /** Locked while this sweep runs. */
@@ -114,7 +121,7 @@ public final class SweepFolder implements AutoCloseable {
 
     private void mayBegin(boolean resume) throws IOException, CannotWriteException {
         for (String name : FreshFolder.existing(target, named, "sweep")) {
-            if (!OURS.contains(name)) {
+            if (!OURS.contains(name) || (List.of(TABLE, CHARTS).contains(name) && !hasOwnTable())) {
                 throw new CannotWriteException(named + " holds '" + name
                         + "', which is no part of a sweep; choose another --out");
             }
@@ -143,6 +150,12 @@ public final class SweepFolder implements AutoCloseable {
                 discardedVersion = begun.version();
             }
         }
+    }
+
+    /** Beside a sweep without an answer, files with the names of its table and charts are the user's own. */
+    private boolean hasOwnTable() throws IOException {
+        Path summary = target.resolve(SUMMARY);
+        return Files.exists(summary) && JsonTree.of(Files.readString(summary)).has("answer");
     }
 
     /** Another version may simulate or judge differently, so its runs must not be counted. */
@@ -230,19 +243,11 @@ public final class SweepFolder implements AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
-        int cells = design.cells().size();
-        List<RunLine> runs = new ArrayList<>();
+
         try (BufferedReader in = Files.newBufferedReader(file)) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 RunLine run = SweepJson.run(line);
-                if (!follows(run, runs)) {
-                    break;
-                }
-                runs.add(run);
-                if (runs.size() == cells) {
-                    early.put(run.seed(), List.copyOf(runs));
-                    runs.clear();
-                }
+                early.put(List.of(run.variant(), run.sets(), run.seed()), run);
             }
         } catch (JacksonException | IllegalArgumentException | CharacterCodingException e) {
             // The runs from a damaged line on are made again.
@@ -250,20 +255,14 @@ public final class SweepFolder implements AutoCloseable {
         Files.delete(file);
     }
 
-    /** Whether a run is that of the next cell, for the same seed as those before. */
-    private boolean follows(RunLine run, List<RunLine> before) {
-        return design.cells().get(before.size()).has(run)
-                && (before.isEmpty() || before.get(0).seed() == run.seed());
-    }
-
     /** The number of finished seeds without a gap, from the first on. */
     public long seeds() {
         return seeds;
     }
 
-    /** Finished runs after the first gap, from an interrupted sweep, by seed. */
-    public SortedMap<Long, List<RunLine>> early() {
-        return early;
+    /** A run after the first gap that an interrupted sweep had finished. */
+    public Optional<RunLine> early(Cell cell, long seed) {
+        return Optional.ofNullable(early.get(List.of(cell.variant(), cell.sets(), seed)));
     }
 
     /** Adds the runs of the next seed, one for each cell. */
@@ -286,23 +285,32 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     /** Stores finished runs after the first gap, for a later resumption. */
-    public void keep(Iterable<List<RunLine>> beyond) throws IOException {
+    public void keep(List<RunLine> beyond) throws IOException {
         try (Writer out = Files.newBufferedWriter(unfinished().resolve(EARLY))) {
-            for (List<RunLine> runs : beyond) {
-                for (RunLine run : runs) {
-                    out.append(SweepJson.line(run)).append('\n');
-                }
+            for (RunLine run : beyond) {
+                out.append(SweepJson.line(run)).append('\n');
             }
         }
     }
 
     /** The finished runs of a cell, in the order of seeds. */
-    public StoredSweep.Lines lines(Cell cell) throws CannotWriteException {
+    public Stream<RunLine> lines(Cell cell) {
         try {
-            return StoredSweep.Lines.of(file(design.cells().indexOf(cell)));
+            return StoredSweep.Lines.of(file(design.cells().indexOf(cell))).stream();
         } catch (IOException e) {
-            throw new CannotWriteException(named, e);
+            throw new UncheckedIOException(e);
         }
+    }
+
+    /** Writes the files of the seeds so far among the unfinished runs, and returns their folder. */
+    public Path preview(SortedMap<String, Content> files) throws IOException {
+        Files.createDirectories(unfinished().resolve(CHARTS));
+        for (var file : files.entrySet()) {
+            try (OutputStream out = Files.newOutputStream(unfinished().resolve(file.getKey()))) {
+                file.getValue().writeTo(out);
+            }
+        }
+        return named.resolve(UNFINISHED);
     }
 
     /**

@@ -7,7 +7,9 @@ import dev.anachron.codec.json.JsonValue;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.scenario.Expectation.Written;
 import dev.anachron.sweep.Cell;
+import dev.anachron.sweep.CurveSentence;
 import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Latencies;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Failed;
@@ -78,6 +80,13 @@ public final class SweepJson {
         ran.undecided().forEach(node.putArray("undecided")::add);
         JsonObject measures = node.putObject("measures");
         ran.measures().forEach((name, number) -> measures.set(name, number(number)));
+        ran.held().forEach(node.putArray("held")::add);
+        JsonObject latencies = node.putObject("latencies");
+        ran.latencies().forEach((kind, one) -> {
+            JsonArray millis =
+                    latencies.putObject(kind).put("count", one.count()).putArray("millis");
+            one.millis().forEach(time -> millis.add(number(time)));
+        });
         JsonArray unmet = node.putArray("unmet");
         for (Unmet one : ran.unmet()) {
             JsonObject expectation = unmet.addObject();
@@ -120,11 +129,20 @@ public final class SweepJson {
         SortedMap<String, Double> measures = new TreeMap<>();
         node.required("measures")
                 .properties()
-                .forEach(measure -> measures.put(
-                        measure.getKey(),
-                        measure.getValue().isString()
-                                ? Double.POSITIVE_INFINITY
-                                : measure.getValue().asDouble()));
+                .forEach(measure -> measures.put(measure.getKey(), number(measure.getValue())));
+        SortedMap<String, Latencies> latencies = new TreeMap<>();
+        node.path("latencies")
+                .properties()
+                .forEach(kind -> latencies.put(
+                        kind.getKey(),
+                        new Latencies(
+                                1,
+                                kind.getValue().required("count").asLong(),
+                                kind.getValue()
+                                        .required("millis")
+                                        .valueStream()
+                                        .map(SweepJson::number)
+                                        .toList())));
         List<Unmet> unmet = new ArrayList<>();
         for (JsonNode one : node.required("unmet")) {
             unmet.add(new Unmet(
@@ -139,7 +157,13 @@ public final class SweepJson {
                 texts(node.required("violated")),
                 texts(node.required("undecided")),
                 measures,
-                unmet);
+                unmet,
+                texts(node.path("held")),
+                latencies);
+    }
+
+    private static double number(JsonNode node) {
+        return node.isString() ? Double.POSITIVE_INFINITY : node.asDouble();
     }
 
     private static String text(JsonNode node, String key) {
@@ -161,6 +185,7 @@ public final class SweepJson {
         node.put("format", FORMAT);
         node.set("sweep", design(design));
         node.put("met", summary.outcome() == SearchOutcome.MET);
+        node.put("answer", CurveSentence.of(summary.curves().answer()));
         node.put("seeds", summary.seeds());
         node.put("runs", summary.runs());
         node.put("failed", summary.failed());
@@ -168,6 +193,8 @@ public final class SweepJson {
         summary.tallies().forEach(tally -> cells.add(cell(tally)));
         JsonArray pairs = node.putArray("pairs");
         summary.pairs().forEach(pair -> pairs.add(pair(pair)));
+        JsonArray steps = node.putArray("steps");
+        summary.steps().forEach(pair -> steps.add(pair(pair)));
         return node.pretty().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -265,6 +292,7 @@ public final class SweepJson {
         node.put("never", spread.endless());
         node.put("mean", Digits.rounded(spread.mean(), DECIMALS));
         node.put("deviation", Digits.rounded(spread.deviation(), DECIMALS));
+        node.put("plusMinus", Digits.rounded(spread.half(), DECIMALS));
         node.put("min", Digits.rounded(spread.least(), DECIMALS));
         for (int percent : new int[] {5, 50, 95}) {
             node.put("p" + percent, Digits.rounded(spread.percentile(percent), DECIMALS));
@@ -289,6 +317,7 @@ public final class SweepJson {
         node.put("variant", pair.other().variant());
         node.put("against", pair.base().variant());
         pair.other().sets().forEach(node.putArray("sets")::add);
+        pair.base().sets().forEach(node.putArray("againstSets")::add);
         node.put("pairs", pair.pairs());
         JsonObject promises = node.putObject("violated");
         pair.promises()

@@ -2,6 +2,7 @@ package dev.anachron.store;
 
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Insight;
@@ -12,11 +13,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,10 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     private final FileChannel file;
     private final Words words = new Words();
     private final EventBlocks all;
+    /** The classes of its events and facts, since a search for any other would decode the whole file. */
+    private final Set<Class<?>> kinds = new HashSet<>();
+
+    private long sent;
     private @Nullable EventBlocks insights;
     private @Nullable Shards divided;
     /** The insights of each shard that was asked for, and of those beside it. */
@@ -65,6 +72,26 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     @Override
     public void take(TraceEvent event) {
         all.take(event);
+        if (event instanceof TraceEvent.Sent) {
+            sent++;
+        } else if (event instanceof TraceEvent.Noted noted) {
+            kinds.add(noted.fact().getClass());
+        }
+        kinds.add(event.getClass());
+    }
+
+    @Override
+    public long sent() {
+        return sent;
+    }
+
+    @Override
+    public Iterable<TraceEvent.Noted> noted(Class<? extends Fact> kind) {
+        return has(kind) ? Events.super.noted(kind) : List.of();
+    }
+
+    private boolean has(Class<?> kind) {
+        return kinds.stream().anyMatch(kind::isAssignableFrom);
     }
 
     /** Writes the events that are still in memory. */
@@ -99,7 +126,8 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
 
     @Override
     public <E extends TraceEvent> Stream<E> of(Class<E> kind) {
-        Iterable<TraceEvent> among = Insight.includes(kind) ? written() : all;
+        Iterable<TraceEvent> among =
+                !has(kind) ? List.of() : Insight.includes(kind) ? written() : all;
         return StreamSupport.stream(among.spliterator(), false)
                 .filter(kind::isInstance)
                 .map(kind::cast);

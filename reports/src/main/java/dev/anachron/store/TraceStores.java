@@ -33,9 +33,11 @@ public final class TraceStores implements AutoCloseable {
         this.room = inMemory;
     }
 
-    /** Stores whose files are in the system's folder for temporary files. */
+    /** Stores whose files are in the system's folder for temporary files. Each processor may have some, without a page to make. */
     public static TraceStores temporary() {
-        return new TraceStores(Path.of(System.getProperty("java.io.tmpdir")), IN_MEMORY);
+        return new TraceStores(Path.of(System.getProperty("java.io.tmpdir")), (int) Math.min(
+                Integer.MAX_VALUE,
+                Math.max(IN_MEMORY, 2L * room(Runtime.getRuntime().availableProcessors()))));
     }
 
     /**
@@ -63,18 +65,22 @@ public final class TraceStores implements AutoCloseable {
     private final class Spilling implements TraceStore {
         private TraceStore memory = TraceStore.inMemory();
         private int kept;
+
+        /** Whether memory still has its part of the events in the file. */
+        private boolean partly = true;
+
         private @Nullable TraceFile file;
 
         @Override
         public void take(TraceEvent event) {
             if (file != null) {
                 file.take(event);
+                keepPart(event);
             } else if (room > 0) {
-                room--;
-                kept++;
-                memory.take(event);
+                keep(event);
             } else {
                 spill().take(event);
+                keepPart(event);
             }
         }
 
@@ -82,10 +88,33 @@ public final class TraceStores implements AutoCloseable {
             TraceFile fresh = TraceFile.in(folder);
             files.add(fresh);
             file = fresh;
-            memory.events().forEach(fresh::take);
+            Events earlier = memory.events();
+            release();
+            earlier.forEach(this::take);
+            return fresh;
+        }
+
+        private void keepPart(TraceEvent event) {
+            if (partly && PartlyInMemory.keeps(event)) {
+                partly = room > 0;
+                if (partly) {
+                    keep(event);
+                } else {
+                    release();
+                }
+            }
+        }
+
+        private void keep(TraceEvent event) {
+            room--;
+            kept++;
+            memory.take(event);
+        }
+
+        private void release() {
             memory = TraceStore.inMemory();
             room += kept;
-            return fresh;
+            kept = 0;
         }
 
         @Override
@@ -94,7 +123,7 @@ public final class TraceStores implements AutoCloseable {
                 return memory.events();
             }
             file.flush();
-            return file;
+            return partly ? new PartlyInMemory(file, memory.events()) : file;
         }
     }
 }

@@ -5,6 +5,9 @@ public final class Moments {
     /** 95 % of a normal distribution are within this many standard deviations of the mean. */
     static final double DEVIATIONS = 1.959963984540054;
 
+    /** The share of intervals that may miss the true value. */
+    static final double RISK = 0.05;
+
     private long count;
     private double mean;
     private double squares;
@@ -30,8 +33,17 @@ public final class Moments {
         return count < 2 ? Double.NaN : Math.sqrt(squares / (count - 1));
     }
 
-    /** Half the width of the mean's 95 % interval; {@code NaN} with fewer than two numbers. */
+    /** Half the width of Student's 95 % interval for the mean; {@code NaN} with fewer than two numbers. */
     public double half() {
-        return DEVIATIONS * deviation() / Math.sqrt((double) count);
+        return count < 2 ? Double.NaN : Student.quantile(count - 1) * standardError();
+    }
+
+    private double standardError() {
+        return deviation() / Math.sqrt((double) count);
+    }
+
+    /** Whether the mean differs from zero, even if it was picked as the greatest of this many (Bonferroni). */
+    boolean isClear(long among) {
+        return count >= 2 && Student.beyond(mean / standardError(), count - 1) < RISK / among;
     }
 }

@@ -1,15 +1,14 @@
 package dev.anachron.sweep;
 
 import dev.anachron.sweep.RunLine.Ran;
-
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Compares two cells seed by seed. Both use the same random streams, so differences come from the
- * variants, not from the seeds.
+ * Compares two cells seed by seed. Both use the same random streams, which removes much of the noise from a difference.
  */
 public final class Paired {
     private final Cell base;
@@ -38,7 +37,14 @@ public final class Paired {
     }
 
     /** Compares the runs of both cells, in the order of seeds. */
-    public static Paired of(
+    static Paired of(Cell base, Cell other, Summary.Runs runs) {
+        try (Stream<RunLine> first = runs.of(base);
+                Stream<RunLine> second = runs.of(other)) {
+            return of(base, first.iterator(), other, second.iterator());
+        }
+    }
+
+    private static Paired of(
             Cell base, Iterator<RunLine> runs, Cell other, Iterator<RunLine> others) {
         Paired paired = new Paired(base, other);
         while (runs.hasNext() && others.hasNext()) {

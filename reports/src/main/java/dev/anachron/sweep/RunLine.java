@@ -1,7 +1,6 @@
 package dev.anachron.sweep;
 
 import dev.anachron.base.Digits;
-
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -40,6 +39,8 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
      * @param measures every measure with a value, by name, with {@link #DECIMALS} decimals; it may
      *     be infinite
      * @param unmet the expectations that it did not meet
+     * @param held the promises that were tested and held
+     * @param latencies by {@linkplain Latencies#kind kind}
      */
     public record Ran(
             String traceHash,
@@ -48,7 +49,9 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
             List<String> violated,
             List<String> undecided,
             SortedMap<String, Double> measures,
-            List<Unmet> unmet)
+            List<Unmet> unmet,
+            List<String> held,
+            SortedMap<String, Latencies> latencies)
             implements Ending {
         public Ran {
             violated = List.copyOf(violated);
@@ -63,7 +66,7 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
          * Rounds the number as in the file, so that statistics are the same before and after
          * writing.
          */
-        private static double asWritten(double number) {
+        static double asWritten(double number) {
             int whole = (int) number;
             if (whole == number) {
                 return whole;

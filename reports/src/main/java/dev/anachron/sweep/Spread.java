@@ -1,6 +1,8 @@
 package dev.anachron.sweep;
 
-import org.HdrHistogram.PackedHistogram;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The distribution of a number that is never negative. A histogram keeps its quantiles to three
@@ -9,9 +11,12 @@ import org.HdrHistogram.PackedHistogram;
 public final class Spread {
     private static final double UNITS_IN_ONE = 1e6;
     private static final double LARGEST = 1e12;
-    private static final int DIGITS = 3;
+    /** The leading bits that a bucket's numbers have in common. */
+    private static final int BITS = 11;
 
-    private final PackedHistogram histogram = new PackedHistogram(DIGITS);
+    /** By the greatest number of a bucket, its count. */
+    private final SortedMap<Long, Long> histogram = new TreeMap<>();
+
     private final Moments moments = new Moments();
     private long endless;
     private double least = Double.POSITIVE_INFINITY;
@@ -26,7 +31,9 @@ public final class Spread {
         moments.add(number);
         least = Math.min(least, number);
         most = Math.max(most, number);
-        histogram.recordValue(Math.round(Math.max(0, number) * UNITS_IN_ONE));
+        long units = Math.round(Math.max(0, number) * UNITS_IN_ONE);
+        histogram.merge(
+                units | Math.max(0, (Long.highestOneBit(units) >> (BITS - 1)) - 1), 1L, Long::sum);
     }
 
     /** The number of finite values. */
@@ -49,6 +56,11 @@ public final class Spread {
         return moments.deviation();
     }
 
+    /** Half the width of the mean's 95 % interval. */
+    public double half() {
+        return moments.half();
+    }
+
     public double least() {
         return count() == 0 ? Double.NaN : least;
     }
@@ -64,7 +76,13 @@ public final class Spread {
         } else if (least == most) {
             return least;
         }
-        double number = histogram.getValueAtPercentile(percent) / UNITS_IN_ONE;
-        return Math.max(least, Math.min(most, number));
+        long left = (long) Math.ceil(percent * count() / 100);
+        for (Map.Entry<Long, Long> bucket : histogram.entrySet()) {
+            left -= bucket.getValue();
+            if (left <= 0) {
+                return Math.max(least, Math.min(most, bucket.getKey() / UNITS_IN_ONE));
+            }
+        }
+        return most;
     }
 }

@@ -1,10 +1,14 @@
 package dev.anachron.sweep;
 
 import dev.anachron.report.SearchOutcome;
-
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The result of a sweep.
@@ -13,11 +17,80 @@ import java.util.TreeMap;
  * @param seeds the number of seeds that ran; fewer than planned if these were enough
  * @param tallies one per cell
  * @param pairs for each combination, its variants compared with the first one
+ * @param steps each cell compared with those that have the previous value of one setting
  */
-public record Summary(Design design, long seeds, List<Tally> tallies, List<Paired> pairs) {
+public record Summary(
+        Design design,
+        long seeds,
+        List<Tally> tallies,
+        List<Paired> pairs,
+        List<Paired> steps,
+        Curves curves) {
+    private static final int NAMES_AT_MOST = 12;
+
     public Summary {
         tallies = List.copyOf(tallies);
         pairs = List.copyOf(pairs);
+    }
+
+    /** Reads the runs of a cell in the order of their seeds. The caller closes the stream. */
+    @FunctionalInterface
+    public interface Runs {
+        Stream<RunLine> of(Cell cell);
+    }
+
+    public static Summary of(Design design, Topic topic, List<Tally> tallies, Runs runs) {
+        List<Paired> pairs = new ArrayList<>();
+        List<Paired> steps = new ArrayList<>();
+        Map<List<String>, Cell> firsts = new HashMap<>();
+        Map<List<String>, Cell> latest = new HashMap<>();
+        for (Cell cell : design.cells()) {
+            Cell first = firsts.putIfAbsent(cell.sets(), cell);
+            if (first != null) {
+                pairs.add(Paired.of(first, cell, runs));
+            }
+            for (Factor factor : topic.factors()) {
+                List<String> line = new ArrayList<>(cell.sets());
+                line.set(factor.index(), cell.variant());
+                Cell previous = latest.put(line, cell);
+                if (previous != null) {
+                    steps.add(Paired.of(previous, cell, runs));
+                }
+            }
+        }
+        return new Summary(
+                design,
+                tallies.get(0).runs(),
+                tallies,
+                pairs,
+                steps,
+                Curves.of(topic, tallies, runs));
+    }
+
+    public Topic topic() {
+        return curves.answer().topic();
+    }
+
+    /** The sentence that names the cells whose runs met their expectations; empty if there is no choice. */
+    public Optional<String> winners() {
+        List<Tally> judged = tallies.stream()
+                .filter(one -> !one.cell().expectations().isEmpty())
+                .toList();
+        List<String> names = judged.stream()
+                .filter(one -> one.outcome() == SearchOutcome.MET)
+                .map(one -> curves.answer().name(one.cell()))
+                .toList();
+        if (judged.size() < 2) {
+            return Optional.empty();
+        }
+        if (names.isEmpty() || names.size() == tallies.size()) {
+            return Optional.of(
+                    (names.isEmpty() ? "No" : "Every") + " setting met its expectations.");
+        }
+        return Optional.of(names.size() + " of " + judged.size()
+                + " settings met their expectations: "
+                + String.join("; ", names.subList(0, Math.min(names.size(), NAMES_AT_MOST)))
+                + (names.size() > NAMES_AT_MOST ? "; …" : "."));
     }
 
     public long runs() {

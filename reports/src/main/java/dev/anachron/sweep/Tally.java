@@ -6,14 +6,16 @@ import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Counts the runs of a cell one by one, and keeps only the statistics. */
 public final class Tally {
@@ -28,6 +30,9 @@ public final class Tally {
     private final Map<String, Seeds> unsure = new LinkedHashMap<>();
     private final SortedMap<String, Seeds> failed = new TreeMap<>();
     private final Seeds vacuous = new Seeds();
+    private final SortedSet<String> held = new TreeSet<>();
+    private final SortedMap<String, Latencies> latencies = new TreeMap<>();
+    private long overloaded;
     private long runs;
     private long ended;
     /** The runs that broke nothing and left a promise undecided, if the cell names none that matters. */
@@ -79,6 +84,9 @@ public final class Tally {
         runs++;
         if (run.ending() instanceof Ran ran) {
             ended++;
+            held.addAll(ran.held());
+            ran.latencies().forEach((kind, one) -> latencies.merge(kind, one, Latencies::plus));
+            overloaded += ran.measures().getOrDefault("queue-growth", 0.0) > 0 ? 1 : 0;
             traces = 31 * traces + ran.traceHash().hashCode();
             ran.violated().forEach(name -> named(violated, name).add(run));
             ran.undecided().forEach(name -> named(undecided, name).add(run));
@@ -149,6 +157,32 @@ public final class Tally {
     public Share violated(String promise) {
         Seeds seeds = violated.get(promise);
         return new Share(seeds == null ? 0 : seeds.count(), ended);
+    }
+
+    /** The promises that some run tested, and that none broke or left undecided. */
+    public List<String> held() {
+        return held.stream()
+                .filter(one -> !violated.containsKey(one) && !undecided.containsKey(one))
+                .toList();
+    }
+
+    boolean tested(String promise) {
+        return held.contains(promise) || violated.containsKey(promise);
+    }
+
+    /** The number of runs in which a queue kept growing. */
+    public long overloaded() {
+        return overloaded;
+    }
+
+    public Optional<Latencies> latencies(boolean reads) {
+        return Optional.ofNullable(latencies.get(Latencies.kind(reads)));
+    }
+
+    /** The mean of a measure's finite values; NaN without any. */
+    public double mean(String measure) {
+        Spread spread = measures.get(measure);
+        return spread == null ? Double.NaN : spread.mean();
     }
 
     /** The distribution of each measure that had values. */

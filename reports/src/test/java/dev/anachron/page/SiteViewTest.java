@@ -32,6 +32,7 @@ class SiteViewTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 SiteView.families(List.of(many)));
         assertThat(ReportPage.html(site, "")).contains("<a href=\"sample.html\">and 4 more</a>");
         assertThat(card(run, run, run, run, run, run).shown()).hasSize(6);

@@ -3,6 +3,7 @@ package dev.anachron.load;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.knob.DerivedKnobs;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.load.knob.KnobsReader;
@@ -242,6 +243,7 @@ public final class ScenarioLoader {
                 catalogues);
         Told toReaders = told.read();
         WrittenFor.check(top);
+        SweepSection.read(root, problems);
         WrittenFor known = writtenFor(top);
 
         Variants variants = variants(root, selected, head, told, known, problems);

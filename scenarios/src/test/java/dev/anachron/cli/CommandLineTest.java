@@ -3,6 +3,7 @@ package dev.anachron.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.option.SweepArguments;
+import dev.anachron.load.yaml.Span;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,7 @@ class CommandLineTest {
     @CsvSource({"1-3, 1, 3", "1..3, 1, 3", "1 – 3, 1, 3", "-2--1, -2, -1", "7, 7, 7"})
     void seedsAreARange(String written, long first, long last) {
         assertThat(new SweepArguments.SeedsConverter().convert(written))
-                .isEqualTo(new SweepArguments.Seeds(first, last));
+                .isEqualTo(new Span(first, last));
     }
 
     @Test

@@ -93,7 +93,7 @@ class WallsTest {
         "picture,   codec report sweep player",
         "page,      codec report sweep picture player",
         "result,    codec report sweep picture player page",
-        "export,    codec result",
+        "export,    codec report sweep result",
         "text,      text",
         "rewrite,   rewrite",
         "wasm,      wasm",

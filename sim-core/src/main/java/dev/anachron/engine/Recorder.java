@@ -87,6 +87,7 @@ final class Recorder {
     private long lastWhyHash = Fnv.hash("");
 
     private long sent;
+    private final @Nullable TraceSink calls;
     private long delivered;
     private long dropped;
     private long lastNanos;
@@ -95,6 +96,7 @@ final class Recorder {
     Recorder(boolean digesting, @Nullable TraceSink sink) {
         this.digesting = digesting;
         this.insights = sink;
+        this.calls = sink != null && sink.wantsCalls() ? sink : null;
         boolean insightsOnly = sink != null && sink.wantsInsightsOnly();
         this.sink = insightsOnly ? null : sink;
         this.requests = insightsOnly ? new WaitingRequests() : null;
@@ -350,8 +352,8 @@ final class Recorder {
             digest.mix(operation);
             digest.mix(client);
         }
-        if (sink != null) {
-            sink.take(new TraceEvent.Invoked(atNanos, operation, client, command, cause));
+        if (calls != null) {
+            calls.take(new TraceEvent.Invoked(atNanos, operation, client, command, cause));
         }
         for (Observer observer : observers) {
             observer.invoked(atNanos, client, command);
@@ -368,8 +370,8 @@ final class Recorder {
             digest.mix(ended.id());
             digest.mix(outcome);
         }
-        if (sink != null) {
-            sink.take(new TraceEvent.Completed(
+        if (calls != null) {
+            calls.take(new TraceEvent.Completed(
                     atNanos,
                     ended.id(),
                     ended.client(),

@@ -46,6 +46,9 @@ public final class SecondLook {
             LongConsumer overseer,
             @Nullable Observer observer) {
         TraceStore store = stores.get();
+        // Without a leader, the order of writes depends on their calls.
+        boolean withCalls =
+                setup.cluster().service(setup.cluster().shards().all().get(0)).writesAnywhere();
         Recorder recorder = new Recorder(observer == null, new TraceSink() {
             @Override
             public void take(TraceEvent event) {
@@ -55,6 +58,11 @@ public final class SecondLook {
             @Override
             public boolean wantsInsightsOnly() {
                 return true;
+            }
+
+            @Override
+            public boolean wantsCalls() {
+                return withCalls;
             }
         });
         Kernel kernel = new Kernel(setup, seed, recorder, null);
@@ -66,6 +74,7 @@ public final class SecondLook {
                 hash -> new Trace(
                         new InsightEvents(
                                 store.events(),
+                                withCalls,
                                 recorder.messages().sent(),
                                 recorder.lastNanos(),
                                 recorder.longestQueue(),

@@ -6,7 +6,6 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,6 +29,11 @@ public interface Events extends Iterable<TraceEvent> {
     /** The insights among them, in order. */
     default Iterable<Insight> insights() {
         return () -> of(Insight.class).iterator();
+    }
+
+    /** At least the insights and the calls and returns of clients, in order. */
+    default Iterable<TraceEvent> insightsAndCalls() {
+        return this;
     }
 
     /** The insights that concern one shard, in order. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InsightEvents implements Events {
     private final Events insights;
+    private final boolean withCalls;
     private final long sent;
     private final long endNanos;
     private final int longestQueue;
@@ -27,6 +28,7 @@ public final class InsightEvents implements Events {
      * The events of a finished run.
      *
      * @param insights the insights
+     * @param withCalls whether the calls and returns of clients are among them
      * @param sent the number of messages sent
      * @param endNanos the time of the last event
      * @param longestQueue the most requests that a node had not taken up yet
@@ -35,6 +37,7 @@ public final class InsightEvents implements Events {
      */
     public InsightEvents(
             Events insights,
+            boolean withCalls,
             long sent,
             long endNanos,
             int longestQueue,
@@ -42,6 +45,7 @@ public final class InsightEvents implements Events {
             Supplier<Events> again) {
         this.aboutLeaders = aboutLeaders;
         this.insights = insights;
+        this.withCalls = withCalls;
         this.sent = sent;
         this.endNanos = endNanos;
         this.longestQueue = longestQueue;
@@ -113,5 +117,10 @@ public final class InsightEvents implements Events {
     @Override
     public long size() {
         return whole().size();
+    }
+
+    @Override
+    public Iterable<TraceEvent> insightsAndCalls() {
+        return withCalls ? insights : whole();
     }
 }

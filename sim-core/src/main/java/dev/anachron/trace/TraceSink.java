@@ -8,4 +8,9 @@ public interface TraceSink {
     default boolean wantsInsightsOnly() {
         return false;
     }
+
+    /** Whether it wants the calls and returns of clients, even if it otherwise {@linkplain #wantsInsightsOnly wants only insights}. */
+    default boolean wantsCalls() {
+        return !wantsInsightsOnly();
+    }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
-
 import java.util.List;
 
 /** One side of a picture. */
@@ -57,6 +56,24 @@ public sealed interface Axis {
             String measured = unit.isEmpty() ? label : label + " [" + unit + "]";
             return measured + " " + scale.text() + " " + Digits.plain(from, 6) + " .. "
                     + Digits.plain(to, 6);
+        }
+    }
+
+    /** Numbers with ticks at given values. */
+    record Ticked(Numbers numbers, List<Double> ticks) implements Axis {
+        @Override
+        public String label() {
+            return numbers.label();
+        }
+
+        @Override
+        public double fraction(double value) {
+            return numbers.fraction(value);
+        }
+
+        @Override
+        public String text() {
+            return numbers.text();
         }
     }
 

@@ -10,7 +10,6 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Style;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
@@ -187,6 +186,9 @@ final class FigureLayout {
     }
 
     private static String label(Axis axis) {
+        if (axis instanceof Axis.Ticked ticked) {
+            return label(ticked.numbers());
+        }
         return axis instanceof Axis.Numbers numbers && !numbers.unit().isEmpty()
                 ? axis.label() + " (" + numbers.unit() + ")"
                 : axis.label();

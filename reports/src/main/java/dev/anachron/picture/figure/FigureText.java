@@ -60,6 +60,9 @@ final class FigureText {
             head("labels", series, "");
             labels.labels()
                     .forEach(one -> line("  " + number(one.y()) + " \"" + one.words() + "\""));
+        } else if (series instanceof Series.Area area) {
+            head("area", series, "");
+            area.outline().forEach(at -> line("  " + place(at)));
         } else if (series instanceof Series.Rug rug) {
             head("rug", series, Spelling.of(rug.edge()));
             rug.at().forEach(at -> line("  " + number(at)));

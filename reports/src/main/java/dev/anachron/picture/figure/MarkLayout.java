@@ -12,7 +12,6 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -128,6 +127,11 @@ final class MarkLayout {
             points(points);
         } else if (series instanceof Series.Line line) {
             marks.add(new Mark.Polyline(stroke(line.role(), line.dashed()), path(line), false));
+        } else if (series instanceof Series.Area area) {
+            marks.add(new Mark.Polyline(
+                    new Style.Paint(area.role(), Pen.WASH),
+                    area.outline().stream().map(place::at).toList(),
+                    true));
         } else if (series instanceof Series.Bars bars) {
             bars(bars);
         } else if (series instanceof Series.Spans spans) {

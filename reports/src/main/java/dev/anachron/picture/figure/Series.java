@@ -2,7 +2,6 @@ package dev.anachron.picture.figure;
 
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -110,6 +109,9 @@ public sealed interface Series {
             return new Line(name, role, stepped, dashed, moved);
         }
     }
+
+    /** A translucent area within an outline, such as the band of a confidence interval. */
+    record Area(String name, Role role, List<Vertex> outline) implements Series {}
 
     /**
      * Bars from the bottom up.

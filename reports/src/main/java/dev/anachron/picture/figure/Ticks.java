@@ -1,7 +1,6 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +20,10 @@ final class Ticks {
             for (int i = 0; i < lanes.names().size(); i++) {
                 ticks.add(new Entry(lanes.fraction(i), lanes.names().get(i)));
             }
+        } else if (axis instanceof Axis.Ticked ticked) {
+            ticked.ticks()
+                    .forEach(value ->
+                            ticks.add(new Entry(axis.fraction(value), Digits.plain(value, 6))));
         } else if (axis instanceof Axis.Numbers numbers) {
             for (double value : values(numbers, most)) {
                 double fraction = numbers.fraction(value);

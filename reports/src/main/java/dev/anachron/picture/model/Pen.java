@@ -7,6 +7,8 @@ public enum Pen {
     TRANSLUCENT(0, 0.75, 0, 0),
     /** For many marks, so that lines of their colour stand out. */
     FAINT(0, 0.55, 0, 0),
+    /** For areas through which lines and other areas show. */
+    WASH(0, 0.18, 0, 0),
     /** For boxes with texts. It hides the marks behind it. */
     PALE(0, 0.24, 0, 0),
     OUTLINE(2, 1, 0, 0),

@@ -14,7 +14,9 @@ import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import org.jfree.chart.JFreeChart;
+import org.jfree.chart.annotations.XYPolygonAnnotation;
 import org.jfree.chart.axis.AxisSpace;
 import org.jfree.chart.axis.AxisState;
 import org.jfree.chart.axis.NumberAxis;
@@ -25,6 +27,7 @@ import org.jfree.chart.renderer.xy.StandardXYBarPainter;
 import org.jfree.chart.renderer.xy.XYBarRenderer;
 import org.jfree.chart.renderer.xy.XYItemRenderer;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
+import org.jfree.chart.ui.Layer;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.chart.ui.TextAnchor;
@@ -138,6 +141,18 @@ final class PlotPainter {
         XYItemRenderer renderer = mark instanceof Mark.Boxes
                 ? bars()
                 : mark instanceof Mark.Dots dots ? dots(dots, paint.pen()) : line(paint.pen());
+        if (mark instanceof Mark.Polyline area && area.closed()) {
+            renderer.setSeriesVisible(0, false);
+            renderer.addAnnotation(
+                    new XYPolygonAnnotation(
+                            area.places().stream()
+                                    .flatMapToDouble(at -> DoubleStream.of(at.x(), at.y()))
+                                    .toArray(),
+                            null,
+                            null,
+                            MarkPainter.colour(paint)),
+                    Layer.BACKGROUND);
+        }
         renderer.setSeriesPaint(0, MarkPainter.colour(paint));
         return renderer;
     }

@@ -3,6 +3,7 @@ package dev.anachron.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,9 @@ class SparkSweepIT {
         SortedMap<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(folder.resolve(out))) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
-                files.put(folder.resolve(out).relativize(file).toString(), Files.readString(file));
+                files.put(
+                        folder.resolve(out).relativize(file).toString(),
+                        Files.readString(file, StandardCharsets.ISO_8859_1));
             }
         }
         return files;

@@ -1,9 +1,11 @@
 package dev.anachron.cli.option;
 
+import dev.anachron.load.experiment.Amount;
+import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Span;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.search.sweep.StoppingRule;
 import dev.anachron.sweep.Design.Part;
-import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +20,10 @@ public final class SweepArguments {
     @Option(
             names = "--seeds",
             paramLabel = "A..B",
-            defaultValue = "1..100",
             converter = SeedsConverter.class,
-            description = "The first and the last seed; 1..100 by default.")
-    public Seeds seeds;
+            description =
+                    "The first and the last seed; by default those of the scenario's 'sweep', or 1..100.")
+    public @Nullable Span seeds;
 
     @Option(
             names = "--jobs",
@@ -43,8 +45,8 @@ public final class SweepArguments {
             names = "--until",
             paramLabel = "±P%",
             converter = EnoughConverter.class,
-            description = "Stop as soon as each probability is known to within P %% on either side;"
-                    + " checked after every hundred seeds.")
+            description =
+                    "Stop as soon as the answer is known to within P %% on either side, or to within a time such as ±0.5ms. For shares and chances, these are percentage points.")
     public @Nullable StoppingRule enough;
 
     @Option(
@@ -63,9 +65,6 @@ public final class SweepArguments {
             description = "Give up a run after this many seconds of real time; 300 by default.")
     Long patience;
 
-    /** The first and the last seed. */
-    public record Seeds(long first, long last) {}
-
     public RunLimits limits() {
         return new RunLimits(events, Math.multiplyExact(patience, 1_000 * MILLION));
     }
@@ -74,30 +73,18 @@ public final class SweepArguments {
         return enough == null ? StoppingRule.NEVER : enough;
     }
 
-    /** The option for use in a command; empty if it was not given. */
-    public String until() {
-        return enough == null
-                ? ""
-                : " --until "
-                        + BigDecimal.valueOf(enough.half())
-                                .movePointRight(2)
-                                .stripTrailingZeros()
-                                .toPlainString()
-                        + "%";
-    }
-
     /** The end of the name of a part's folder; empty for the whole. */
     public static String suffix(Part part) {
         return part.equals(Part.WHOLE) ? "" : "-part-" + part.index() + "-of-" + part.of();
     }
 
     /** Reads a range of seeds: {@code 1..200}, {@code 1-200}, or {@code 7} for a single one. */
-    public static final class SeedsConverter implements ITypeConverter<Seeds> {
+    public static final class SeedsConverter implements ITypeConverter<Span> {
         private static final Pattern RANGE =
                 Pattern.compile("(-?\\d{1,18})(?:\\s*(?:\\.{2,3}|…|[-–—:])\\s*(-?\\d{1,18}))?");
 
         @Override
-        public Seeds convert(String value) {
+        public Span convert(String value) {
             Matcher range = RANGE.matcher(value.strip());
             if (!range.matches()) {
                 throw new TypeConversionException("'" + value
@@ -109,7 +96,7 @@ public final class SweepArguments {
                 throw new TypeConversionException(
                         "'" + value + "' are no seeds: the last comes before the first");
             }
-            return new Seeds(first, last);
+            return new Span(first, last);
         }
     }
 
@@ -134,20 +121,21 @@ public final class SweepArguments {
 
     /** Reads {@code ±0.5%}. */
     static final class EnoughConverter implements ITypeConverter<StoppingRule> {
-        private static final Pattern PERCENT =
-                Pattern.compile("(?:±|\\+-|\\+/-)?(\\d{1,2}(?:\\.\\d{1,6})?) ?%");
-
         @Override
         public StoppingRule convert(String value) {
-            Matcher percent = PERCENT.matcher(value.strip());
-            double half = percent.matches()
-                    ? new BigDecimal(percent.group(1)).movePointLeft(2).doubleValue()
-                    : 0;
-            if (half <= 0) {
-                throw new TypeConversionException(
-                        "'" + value + "' is no precision; expected for example ±0.5%");
+            try {
+                Amount half = Amount.read(value.strip().replaceFirst("^(±|\\+-|\\+/-)", ""));
+                double number = half.number().doubleValue();
+                if (number > 0
+                        && !half.unit().isEmpty()
+                        && (number < 100 || !half.unit().equals("%"))) {
+                    return new StoppingRule(number, half.unit());
+                }
+            } catch (Malformed e) {
+                // The message below fits this, too.
             }
-            return new StoppingRule(half);
+            throw new TypeConversionException(
+                    "'" + value + "' is no precision; expected for example ±0.5%");
         }
     }
 

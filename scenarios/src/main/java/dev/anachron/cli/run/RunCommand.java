@@ -8,7 +8,10 @@ import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
+import dev.anachron.load.Source;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
@@ -20,6 +23,7 @@ import dev.anachron.result.ResultJson;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.Missing;
@@ -190,7 +194,7 @@ public final class RunCommand extends Subcommand {
     }
 
     private int write(Report report, Loaded loaded, String request, Headline headline)
-            throws CannotWriteException {
+            throws CannotWriteException, InvalidScenarioException {
         Path folder = folder(loaded);
 
         // The results come first: drawing the pictures takes longer than finding them.
@@ -214,6 +218,15 @@ public final class RunCommand extends Subcommand {
         }
         present(folder.resolve("report.html"));
         summary.ifPresent(ShortTranscript::printAnswer);
+        if (!json
+                && SweepSection.of(new Source("the scenario", loaded.resolvedYaml()))
+                        .isPresent()) {
+            terminal()
+                    .out()
+                    .println(
+                            "This was one seed and one setting. For the whole experiment: anachron sweep "
+                                    + Shell.quoted(arguments.scenario));
+        }
         return switch (Judgement.outcome(report)) {
             case MET -> Exit.OK;
             case NOT_MET -> Exit.NOT_MET;

@@ -7,8 +7,13 @@ import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.experiment.SweepSection;
+import dev.anachron.search.sweep.Experiment;
 import java.io.PrintWriter;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -33,9 +38,13 @@ public final class ValidateCommand extends Subcommand {
 
     private boolean validate(String file, PrintWriter out) {
         try {
-            ScenarioLoader.load(new Library().find(file), Overrides.NONE)
-                    .notices()
-                    .forEach(spec.commandLine().getErr()::println);
+            Source source = new Library().find(file);
+            Set<String> notices = new LinkedHashSet<>(
+                    ScenarioLoader.load(source, Overrides.NONE).notices());
+            if (SweepSection.of(source).isPresent()) {
+                notices.addAll(Experiment.of(source).trials().notices());
+            }
+            notices.forEach(spec.commandLine().getErr()::println);
             out.println(file + ": ok");
             return true;
         } catch (InvalidScenarioException e) {

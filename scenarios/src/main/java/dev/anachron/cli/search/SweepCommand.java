@@ -4,20 +4,19 @@ import dev.anachron.cli.option.EngineArguments;
 import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
+import dev.anachron.load.Overrides;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
-import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.load.yaml.Span;
 import dev.anachron.result.SweepFolder;
-import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.search.parallel.Engine.Crew;
-import dev.anachron.search.sweep.Grid;
+import dev.anachron.search.sweep.Experiment;
 import dev.anachron.search.sweep.Plan;
 import dev.anachron.search.sweep.Sweep;
 import dev.anachron.search.sweep.SweepFiles;
 import dev.anachron.search.sweep.Task;
 import dev.anachron.search.sweep.Trials;
-import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.sweep.RunLine.Ending;
@@ -37,8 +36,12 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "sweep",
-        description = "Runs a scenario with many seeds, and counts how often each promise breaks.")
+        description =
+                "Runs a scenario with many seeds and settings, and draws its answer against them.")
 public final class SweepCommand extends Subcommand {
+    /** The seeds that {@code --until} may take in place of the scenario's own. */
+    private static final long SEEDS_UNTIL = 1000;
+
     @Parameters(
             paramLabel = "SCENARIO",
             description = "A name from 'anachron list', or a YAML file.")
@@ -60,7 +63,7 @@ public final class SweepCommand extends Subcommand {
             names = "--set",
             paramLabel = "PATH=V1,V2,…",
             description =
-                    "Change one value by its path in the YAML; with several values, run each. If"
+                    "Change one value by its path in the YAML; with several values, or a range A..B, run each. If"
                             + " it is given more than once, run every combination.")
     List<String> sets = new ArrayList<>();
 
@@ -85,11 +88,17 @@ public final class SweepCommand extends Subcommand {
         output.check();
         Source written = new Library().find(scenario);
         Source source = resume ? StoredScenario.of(written) : written;
-        Grid grid = Grid.of(sets);
-        Trials trials = Trials.of(source, grid, variants, arguments.limits());
-        trials.loaded().notices().forEach(terminal().err()::println);
-        Design design = design(trials, grid);
-        Plan plan = new Plan(design, trials, (cell, seed) -> replay(cell, grid, seed));
+        Experiment experiment =
+                new Experiment(source, new Overrides(sets, null, variants), arguments.limits());
+        Trials trials = experiment.trials();
+        trials.notices().forEach(terminal().err()::println);
+        Plan plan =
+                experiment.plan(scenario, seeds(experiment), arguments.part, arguments.enough());
+        if (!arguments.enough().fits(plan.topic())) {
+            throw usage(
+                    "--until has another unit than the scenario's 'about'; expected for example ±5%");
+        }
+        Design design = plan.design();
         Path folder = out == null ? folder(design) : out;
         try (Crew<Task, List<Ending>> crew =
                         machines.engine.crew(trials, machines.master, arguments.jobs);
@@ -105,32 +114,24 @@ public final class SweepCommand extends Subcommand {
                 sweep.run(crew, arguments.enough(), progress);
             }
             Summary summary = sweep.summary();
-            into.finish(SweepFiles.of(
-                    summary,
-                    trials.loaded().scenario().question(),
-                    trials.loaded().resolvedYaml()));
+            into.finish(SweepFiles.of(summary, into, trials.loaded().resolvedYaml()));
+            if (!arguments.enough().isPrecise(plan.topic(), summary.tallies())) {
+                terminal()
+                        .err()
+                        .println(
+                                "Note: the seeds ran out before the precision of --until was reached; --seeds allows more.");
+            }
             return output.tell(terminal(), summary, folder);
         }
     }
 
-    private Design design(Trials trials, Grid grid) {
-        String start = "anachron sweep " + Shell.quoted(scenario) + " --seeds "
-                + arguments.seeds.first() + ".." + arguments.seeds.last();
-        String command = Shell.command(start, variants, sets) + arguments.until();
-        return new Design(
-                trials.loaded().scenario().name(),
-                Version.text(),
-                command,
-                arguments.seeds.first(),
-                arguments.seeds.last(),
-                arguments.part,
-                trials.cells(grid),
-                OwnProtocols.jars());
-    }
-
-    private String replay(Cell cell, Grid grid, long seed) {
-        String start = "anachron run " + Shell.quoted(scenario) + " --seed " + seed;
-        return Shell.command(start, List.of(cell.variant()), grid.sets(cell.sets()));
+    private Span seeds(Experiment experiment) {
+        Span own = experiment.seeds();
+        return arguments.seeds != null
+                ? arguments.seeds
+                : arguments.enough != null && experiment.section().isPresent()
+                        ? new Span(own.low(), Math.max(own.high(), own.low() + SEEDS_UNTIL - 1))
+                        : own;
     }
 
     private static Path folder(Design design) {

@@ -1,12 +1,16 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.ShutdownHook;
+import dev.anachron.result.SweepFolder;
 import dev.anachron.search.sweep.Sweep;
+import dev.anachron.sweep.CurveSentence;
 import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -37,6 +41,13 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
         if (!interrupted) {
             line.update(done, design.seeds(), () -> text(tallies));
         }
+    }
+
+    @Override
+    public void previewed(Summary summary, Path folder) {
+        terminal.remark("After " + Counts.of(summary.seeds(), "seed") + ": "
+                + CurveSentence.of(summary.curves().answer()) + "\nReport so far: "
+                + folder.resolve(SweepFolder.PAGE));
     }
 
     private String text(List<Tally> tallies) {

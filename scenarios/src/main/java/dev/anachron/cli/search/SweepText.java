@@ -1,16 +1,18 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.check.lattice.Lattice;
-import dev.anachron.check.txn.Isolation;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.page.SweepView;
 import dev.anachron.report.SearchOutcome;
+import dev.anachron.result.SweepFolder;
+import dev.anachron.sweep.AnswerTable;
+import dev.anachron.sweep.Curve;
+import dev.anachron.sweep.Remarks;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
 import dev.anachron.sweep.Tally.Seeds;
-
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,18 +53,35 @@ final class SweepText {
     }
 
     void print(Path folder) {
-        SweepView page = SweepView.of(summary, "");
+        SweepView page = SweepView.of(summary);
         terminal.out()
                 .println(terminal.bold(summary.design().scenario()) + ", seeds " + page.seeds()
                         + ": " + page.runs() + " runs, Anachron " + page.version());
         terminal.out().println();
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(Stream.of("variant", "runs (95 % interval)", "broke")
-                .map(terminal::faint)
-                .toList());
-        summary.tallies().forEach(tally -> rows.addAll(rows(tally)));
-        Layout.wrapping(terminal).table(rows);
-        expectations();
+        Layout.wrapping(terminal).line(page.answer());
+        summary.winners()
+                .filter(text -> !summary.topic().factors().isEmpty()
+                        || summary.outcome() != SearchOutcome.MET)
+                .ifPresent(Layout.wrapping(terminal)::line);
+        boolean aboutChance = summary.curves().answer().quantity().isChance();
+        List<Curve> asked = summary.curves().asked();
+        if (!aboutChance || summary.topic().planned()) {
+            table(AnswerTable.of(asked.get(0), 1));
+        }
+        if (asked.size() > 1) {
+            table(AnswerTable.ofMeans(asked.subList(1, asked.size())));
+        }
+        if (!summary.topic().planned()
+                && (aboutChance
+                        || (summary.topic().factors().isEmpty()
+                                && !page.promises().isEmpty()))) {
+            table(
+                    List.of("variant", "runs (95 % interval)", "broke"),
+                    summary.tallies().stream().flatMap(tally -> rows(tally).stream()));
+        }
+        if (!page.expectations().isEmpty()) {
+            expectations();
+        }
         failures();
         summary.idle()
                 .forEach((cell, other) -> terminal.out()
@@ -70,6 +89,21 @@ final class SweepText {
                                 + ": the value has no effect, or the variant sets its own"));
         terminal.out().println();
         terminal.result(folder, true);
+        if (Files.isDirectory(folder.resolve(SweepFolder.CHARTS))) {
+            terminal.out().println("Charts: " + folder.resolve(SweepFolder.CHARTS));
+        }
+    }
+
+    private void table(AnswerTable table) {
+        table(table.headings(), table.rows().stream().map(AnswerTable.Row::fields));
+    }
+
+    private void table(List<String> headings, Stream<List<String>> rows) {
+        terminal.out().println();
+        Layout.wrapping(terminal)
+                .table(Stream.concat(
+                                Stream.of(headings.stream().map(terminal::faint).toList()), rows)
+                        .toList());
     }
 
     /** A row for each frequency with which promises broke, the greatest first. */
@@ -107,15 +141,10 @@ final class SweepText {
                 .collect(Collectors.toSet());
         List<String> named = promises.stream()
                 .filter(one -> expected.contains(one)
-                        || promises.stream().noneMatch(other -> implies(one, other)))
+                        || promises.stream().noneMatch(other -> Remarks.implies(one, other)))
                 .toList();
         int more = promises.size() - named.size();
         return String.join(", ", named) + (more == 0 ? "" : " and " + more + " stronger");
-    }
-
-    private static boolean implies(String strong, String weak) {
-        return Stream.of(Lattice.MAP, Isolation.MAP)
-                .anyMatch(map -> map.has(strong) && map.implied(strong).contains(weak));
     }
 
     private String padded(Tally tally) {

@@ -12,6 +12,7 @@ import dev.anachron.load.Source;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
@@ -22,6 +23,7 @@ import dev.anachron.run.Embedded;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
+import dev.anachron.search.sweep.Experiment;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Courses.Practice;
@@ -37,6 +39,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -63,6 +66,9 @@ public final class SiteCommand extends Subcommand {
 
     /** By scenario, its text. */
     private final Map<String, Source> sources = new HashMap<>();
+
+    /** By the name on the command line. */
+    private final Map<String, Experiment> experiments = new LinkedHashMap<>();
 
     @Option(
             names = "--out",
@@ -110,6 +116,9 @@ public final class SiteCommand extends Subcommand {
             List<Site.Written> pages = write(site, parts, practices);
             for (ChallengePage page : map.challenges()) {
                 site.writing(page.part(Version.text()), page.file()).call();
+            }
+            for (var experiment : experiments.entrySet()) {
+                site.write(experiment.getKey(), experiment.getValue());
             }
             for (var file :
                     Manual.files(ManualSources.shipped(), Version.text()).entrySet()) {
@@ -229,6 +238,9 @@ public final class SiteCommand extends Subcommand {
             }
             taken.add(title);
             sources.put(title, source);
+            if (SweepSection.of(source).isPresent()) {
+                experiments.put(name, Experiment.of(source));
+            }
             String command = "anachron run " + Shell.quoted(name) + " --seed "
                     + loaded.scenario().seed();
             String request = Embedded.of(

@@ -1,5 +1,6 @@
 package dev.anachron.load.document;
 
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.nemesis.NemesisReader;
 import dev.anachron.load.section.ClientsReader;
@@ -153,7 +154,11 @@ public final class ScenarioReader {
             new Key(
                     "variants",
                     Syntax.mapOf(Defined.VARIANT),
-                    "The same scenario with changes, by name. All run with the same seed."));
+                    "The same scenario with changes, by name. All run with the same seed."),
+            new Key(
+                    SweepSection.KEY,
+                    Syntax.keys(SweepSection.DECLARED),
+                    "The experiment that 'anachron sweep' runs: seeds, and values of settings."));
 
     /** All top-level keys, in the order of the resolved file. */
     public static final List<Key> DECLARED =

@@ -2,6 +2,7 @@ package dev.anachron.load.variant;
 
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
@@ -13,7 +14,6 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +30,7 @@ public final class ResolvedYaml {
     public static Mapping variant(Mapping root, Plan plan, Problems problems) {
         Mapping tree = root.without("variants")
                 .without("run")
+                .without(SweepSection.KEY)
                 .without(KnobsReader.KEY)
                 .without(ToldReader.ANSWER) // the answer compares variants
                 .without(ToldReader.QUESTIONS)

@@ -77,12 +77,11 @@ final class Batches implements InOrder.Work<List<Task>, List<List<RunLine>>> {
      * none.
      */
     private @Nullable List<RunLine> known(Task task) {
-        List<RunLine> seed = folder.early().get(task.seed());
-        if (seed == null) {
-            return null;
-        }
-        int variants = seed.size() / choices;
+        int variants = design.cells().size() / choices;
         int first = task.choice() * variants;
-        return seed.subList(first, first + variants);
+        List<RunLine> runs = design.cells().subList(first, first + variants).stream()
+                .flatMap(cell -> folder.early(cell, task.seed()).stream())
+                .toList();
+        return runs.size() == variants ? runs : null;
     }
 }

@@ -4,24 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The combinations of the options {@code --set PATH=V1,V2,…}. Options with one value apply to all
- * of them. The first option varies slowest.
+ * The combinations of the values of some settings. Settings with one value apply to all of them. The first one varies slowest.
  *
  * @param fixed the options with one value, each as {@code path=value}
  * @param choices the combinations; a single empty one if nothing varies
  */
 public record Grid(List<String> fixed, List<List<String>> choices) {
+    /** The most combinations. */
+    public static final int MOST = 10_000;
+
     public Grid {
         fixed = List.copyOf(fixed);
         choices = List.copyOf(choices);
     }
 
-    /** Creates it from the options, in order. */
-    public static Grid of(List<String> sets) {
+    /** @param settings for each, its values as {@code path=value} */
+    public static Grid of(List<List<String>> settings) {
         List<String> fixed = new ArrayList<>();
         List<List<String>> choices = List.of(List.of());
-        for (String set : sets) {
-            List<String> values = values(set);
+        for (List<String> values : settings) {
             if (values.size() == 1) {
                 fixed.add(values.get(0));
             } else {
@@ -54,7 +55,7 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
      * One {@code path=value} for each value. Commas in brackets, braces and quotes do not separate
      * values.
      */
-    private static List<String> values(String set) {
+    static List<String> values(String set) {
         int sign = set.indexOf('=');
         List<String> values = new ArrayList<>();
         int depth = 0;
@@ -81,5 +82,9 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
                         : set.substring(0, sign + 1) + set.substring(from).strip());
         // A value that is given twice counts once, so that no two runs of a sweep are equal.
         return values.stream().distinct().toList();
+    }
+
+    static String path(String set) {
+        return set.substring(0, Math.max(0, set.indexOf('=')));
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.search.sweep;
 
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.StoredSweep;
@@ -11,7 +10,7 @@ import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
-
+import dev.anachron.sweep.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -77,9 +76,7 @@ public final class Merge {
     public Summary into(Path out)
             throws CannotWriteException, IOException, InvalidScenarioException {
         String yaml = parts.get(0).scenario().text();
-        String question = ScenarioLoader.heading(
-                        new Source(parts.get(0).folder().toString(), yaml))
-                .question();
+        Topic topic = Topics.of(new Source(parts.get(0).folder().toString(), yaml), design);
         List<Lines> lines = new ArrayList<>();
         try (SweepFolder folder = SweepFolder.begin(out, design, false)) {
             for (StoredSweep part : parts) {
@@ -91,8 +88,8 @@ public final class Merge {
                 folder.abandon();
                 throw e;
             }
-            Summary summary = Sweep.summary(design, folder);
-            folder.finish(SweepFiles.of(summary, question, yaml));
+            Summary summary = Sweep.summary(design, topic, folder);
+            folder.finish(SweepFiles.of(summary, folder, yaml));
             return summary;
         } catch (UncheckedIOException e) {
             throw new CannotWriteException(

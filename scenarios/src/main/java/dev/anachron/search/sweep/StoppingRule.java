@@ -1,31 +1,80 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.base.Digits;
+import dev.anachron.check.CountedErrors;
+import dev.anachron.check.Measure;
+import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Tally;
-
+import dev.anachron.sweep.Topic;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Ends a sweep when all probabilities are known precisely. This is checked after every hundred
- * seeds, so the result does not depend on the number of cores.
+ * Ends a sweep when its answer is precise. This is checked after fixed numbers of seeds, so the result does not depend on the number of cores.
  *
- * @param half the greatest permitted half width of an interval, as a fraction; 0 to run all seeds
+ * @param half the greatest half width of an interval; 0 to run all seeds
+ * @param unit that of the measure, or {@code %}: percentage points of a share, or a percentage of any other mean
  */
-public record StoppingRule(double half) {
+public record StoppingRule(double half, String unit) {
     /** Never ends a sweep early. */
-    public static final StoppingRule NEVER = new StoppingRule(0);
+    public static final StoppingRule NEVER = new StoppingRule(0, "%");
 
-    private static final long BATCH = 100;
+    private static final long SEEDS_FOR_CHANCES = 100;
+    private static final long SEEDS_FOR_MEANS = 10;
 
-    boolean reached(long seeds, List<Tally> tallies) {
-        return half > 0 && seeds % BATCH == 0 && tallies.stream().allMatch(this::narrow);
+    /** For a command. */
+    String option() {
+        return half == 0 ? "" : " --until " + Digits.plain(half, 6) + unit;
     }
 
-    private boolean narrow(Tally tally) {
-        Stream<String> expected =
-                tally.cell().expectations().stream().map(one -> one.written().subject());
-        return Stream.concat(expected, tally.violated().keySet().stream())
-                .distinct()
-                .allMatch(promise -> tally.violated(promise).half() <= half);
+    /** Whether its unit suits the topic. */
+    public boolean fits(Topic topic) {
+        return unit.equals("%") || Quantity.of(topic.about()).unit().equals(unit);
+    }
+
+    boolean reached(long seeds, Topic topic, List<Tally> tallies) {
+        return half > 0
+                && seeds % (number(topic).isPresent() ? SEEDS_FOR_MEANS : SEEDS_FOR_CHANCES) == 0
+                && isPrecise(topic, tallies);
+    }
+
+    public boolean isPrecise(Topic topic, List<Tally> tallies) {
+        Optional<Measure> number = number(topic);
+        boolean chances = number.isEmpty() || (!topic.planned() && unit.equals("%"));
+        return half == 0
+                || tallies.stream()
+                        .allMatch(
+                                tally -> number.stream().allMatch(measure -> narrow(tally, measure))
+                                        && (!chances || narrow(tally, topic, number.isPresent())));
+    }
+
+    /** A scenario that counts errors, and plans no sweep, asks how often they happen. */
+    private Optional<Measure> number(Topic topic) {
+        return Optional.ofNullable(Quantity.of(topic.about()).measure())
+                .filter(one ->
+                        topic.planned() || !unit.equals("%") || !(one instanceof CountedErrors));
+    }
+
+    /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */
+    private boolean narrow(Tally tally, Measure measure) {
+        Spread spread = tally.measures().get(measure.name());
+        if (spread == null || spread.endless() > 0 || tally.overloaded() == tally.runs()) {
+            return true;
+        }
+        double whole = Double.isFinite(measure.most()) ? measure.most() : Math.abs(spread.mean());
+        return spread.half() <= (unit.equals("%") ? half / 100 * whole : half);
+    }
+
+    private boolean narrow(Tally tally, Topic topic, boolean onlyPromises) {
+        return Stream.of(
+                        tally.cell().expectations().stream()
+                                .map(one -> one.written().subject()),
+                        tally.violated().keySet().stream(),
+                        Stream.of(topic.about()).filter(about -> topic.planned()))
+                .flatMap(names -> names)
+                .filter(name -> !onlyPromises || Quantity.of(name).isChance())
+                .allMatch(promise -> tally.violated(promise).half() <= half / 100);
     }
 }

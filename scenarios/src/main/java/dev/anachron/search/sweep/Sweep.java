@@ -1,25 +1,25 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.ShutdownHook;
-import dev.anachron.result.StoredSweep;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.search.parallel.Engine;
 import dev.anachron.search.parallel.EngineException;
 import dev.anachron.search.parallel.InOrder;
-import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
-import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-
+import dev.anachron.sweep.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Executes the runs of a sweep, and writes them to its folder. */
 public final class Sweep {
@@ -27,6 +27,11 @@ public final class Sweep {
     private final Design design;
     private final SweepFolder folder;
     private final List<Tally> tallies;
+
+    /** The finished runs of the first unfinished seed. */
+    private final List<RunLine> seed = new ArrayList<>();
+
+    private boolean interrupted;
 
     /** Receives the progress of a sweep. */
     @FunctionalInterface
@@ -37,6 +42,9 @@ public final class Sweep {
          * @param seeds the number of finished seeds, including earlier ones
          */
         void done(long seeds, List<Tally> tallies);
+
+        /** The sweep was interrupted, and this folder has the page and the charts of its seeds so far. */
+        default void previewed(Summary summary, Path folder) {}
     }
 
     /** Continues after the runs that the folder already has. */
@@ -55,27 +63,24 @@ public final class Sweep {
     public void run(Engine.Crew<Task, List<Ending>> crew, StoppingRule enough, Watcher watcher)
             throws CannotWriteException, IOException, InterruptedException {
         count(folder, tallies);
-        if (folder.seeds() > 0 && enough.reached(folder.seeds(), tallies)) {
+        if (folder.seeds() > 0 && enough.reached(folder.seeds(), plan.topic(), tallies)) {
             return;
         }
         Batches batches = new Batches(plan, folder, crew);
         InOrder<List<Task>, List<List<RunLine>>> workers =
                 new InOrder<>(crew.jobs(), batches::tasks, batches);
-        ShutdownHook keeper = ShutdownHook.add(() -> keep(workers));
-        List<RunLine> seed = new ArrayList<>();
+        Pictures.canPaint(); // fonts cannot be loaded any more while Java ends
+        ShutdownHook keeper = ShutdownHook.add(() -> keep(workers, watcher));
         try {
             workers.run(
                     0,
                     batches.count(),
                     (batch, tasks) -> tasks.stream().allMatch(runs -> {
-                        seed.addAll(runs);
-                        if (seed.size() < design.cells().size()) {
+                        if (!take(runs)) {
                             return true;
                         }
-                        take(seed);
-                        seed.clear();
                         watcher.done(folder.seeds(), tallies);
-                        return !enough.reached(folder.seeds(), tallies);
+                        return !enough.reached(folder.seeds(), plan.topic(), tallies);
                     }));
         } catch (UncheckedIOException e) {
             throw new CannotWriteException("cannot keep what is finished: "
@@ -88,62 +93,56 @@ public final class Sweep {
         }
     }
 
-    /** Counts the runs in a folder that an interrupted sweep left. */
-    private static void count(SweepFolder folder, List<Tally> tallies)
-            throws CannotWriteException, IOException {
+    /** Counts the runs that a folder already has. */
+    private static void count(SweepFolder folder, List<Tally> tallies) {
         for (Tally tally : tallies) {
-            try (StoredSweep.Lines lines = folder.lines(tally.cell())) {
-                lines.forEachRemaining(tally::add);
+            try (Stream<RunLine> lines = folder.lines(tally.cell())) {
+                lines.forEach(tally::add);
             }
         }
     }
 
-    private synchronized void take(List<RunLine> seed) {
+    /** Returns whether the runs complete a seed. */
+    private synchronized boolean take(List<RunLine> runs) {
+        seed.addAll(runs);
+        if (interrupted || seed.size() < design.cells().size()) {
+            return false;
+        }
         folder.take(seed);
         for (int cell = 0; cell < seed.size(); cell++) {
             tallies.get(cell).add(seed.get(cell));
         }
+        seed.clear();
+        return true;
     }
 
-    /** Keeps all finished seeds when the program is interrupted. */
-    private synchronized void keep(InOrder<List<Task>, List<List<RunLine>>> workers) {
+    /** Keeps all finished runs when the program is interrupted, and draws the finished seeds. */
+    private synchronized void keep(
+            InOrder<List<Task>, List<List<RunLine>>> workers, Watcher watcher) {
+        interrupted = true;
         try {
-            List<List<RunLine>> tasks =
-                    workers.beyond().stream().flatMap(List::stream).toList();
-            folder.keep(Early.whole(tasks, design));
-        } catch (IOException e) {
+            folder.keep(Stream.concat(
+                            seed.stream(),
+                            workers.beyond().stream().flatMap(List::stream).flatMap(List::stream))
+                    .toList());
+            if (folder.seeds() > 0) {
+                Summary summary = summary();
+                watcher.previewed(summary, folder.preview(SweepFiles.forReaders(summary, folder)));
+            }
+        } catch (IOException | UncheckedIOException e) {
             // These runs will be repeated.
         }
     }
 
     /** The summary of the finished runs. */
-    public Summary summary() throws CannotWriteException, IOException {
-        return new Summary(design, folder.seeds(), tallies, pairs(design, folder));
+    public Summary summary() {
+        return Summary.of(design, plan.topic(), tallies, folder::lines);
     }
 
     /** The summary of a complete folder. */
-    static Summary summary(Design design, SweepFolder folder)
-            throws CannotWriteException, IOException {
+    static Summary summary(Design design, Topic topic, SweepFolder folder) {
         List<Tally> tallies = design.cells().stream().map(Tally::new).toList();
         count(folder, tallies);
-        return new Summary(design, tallies.get(0).runs(), tallies, pairs(design, folder));
-    }
-
-    private static List<Paired> pairs(Design design, SweepFolder folder)
-            throws CannotWriteException, IOException {
-        List<Paired> pairs = new ArrayList<>();
-        Cell base = design.cells().get(0);
-        for (Cell cell : design.cells()) {
-            if (!cell.sets().equals(base.sets())) {
-                base = cell;
-            }
-            if (!cell.equals(base)) {
-                try (StoredSweep.Lines first = folder.lines(base);
-                        StoredSweep.Lines second = folder.lines(cell)) {
-                    pairs.add(Paired.of(base, first, cell, second));
-                }
-            }
-        }
-        return pairs;
+        return Summary.of(design, topic, tallies, folder::lines);
     }
 }

@@ -1,7 +1,13 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.export.SweepCsv;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SweepView;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.render.Pictures;
+import dev.anachron.picture.render.Png;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.JUnitXml;
@@ -14,7 +20,6 @@ import dev.anachron.result.WholeFile;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,17 +30,28 @@ import java.util.TreeMap;
 public final class SweepFiles {
     private SweepFiles() {}
 
-    /**
-     * The files of the folder.
-     *
-     * @param question the scenario's question
-     * @param scenario its YAML
-     */
-    public static SortedMap<String, Content> of(Summary summary, String question, String scenario) {
-        SortedMap<String, Content> files = new TreeMap<>();
+    /** @param scenario its YAML */
+    public static SortedMap<String, Content> of(
+            Summary summary, SweepFolder folder, String scenario) {
+        SortedMap<String, Content> files = forReaders(summary, folder);
         files.put(SweepFolder.SUMMARY, Content.of(SweepJson.summary(summary)));
-        files.put(SweepFolder.PAGE, Content.of(ReportPage.html(SweepView.of(summary, question))));
         files.put(SweepFolder.SCENARIO, Content.of(scenario));
+        return files;
+    }
+
+    /** The page, the table and the charts. */
+    static SortedMap<String, Content> forReaders(Summary summary, SweepFolder folder) {
+        SortedMap<String, Content> files = new TreeMap<>();
+        files.put(SweepFolder.PAGE, Content.of(ReportPage.html(SweepView.of(summary))));
+        files.put(SweepFolder.TABLE, SweepCsv.of(summary, folder::lines));
+        SweepCharts.of(summary).forEach((name, figure) -> {
+            Drawing drawing = figure.drawing(SweepCharts.source(summary));
+            String path = SweepFolder.CHARTS + "/" + name;
+            files.put(path + ".svg", Content.of(Svg.file(drawing, name)));
+            if (Pictures.canPaint()) {
+                files.put(path + ".png", Content.later(() -> Content.of(Png.render(drawing))));
+            }
+        });
         return files;
     }
 

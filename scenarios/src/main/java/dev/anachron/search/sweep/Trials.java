@@ -1,7 +1,11 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.check.Measure;
+import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.requests.Quantiles;
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
@@ -9,9 +13,11 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Limits;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
@@ -24,13 +30,14 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.search.parallel.Tasks;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Cell;
+import dev.anachron.sweep.Latencies;
+import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.trace.InsightEvents;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,14 +49,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Executes the runs of a sweep one by one. Several threads may use it. */
 public final class Trials implements Tasks<Task, List<Ending>> {
+    private static final long FURTHER_NOTICES = 5;
+
     private final List<Loaded> choices;
     /** For each choice, its variants with a nemesis, by name. */
     private final List<Map<String, Draft>> drafts;
 
     private final RunLimits limits;
+
+    /** The measures of the curves, which a run need not have. */
+    private final List<Measure> asked;
+
+    /** The client, group or region of the answer; empty for all. */
+    private final String clients;
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
@@ -57,6 +73,15 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         this.choices = List.copyOf(choices);
         this.drafts = choices.stream().map(Trials::drafts).toList();
         this.limits = limits;
+        SweepSection section = section(choices.get(0));
+        this.clients = SelectedMeasure.clientsOf(section.about());
+        this.asked = Stream.concat(
+                        Stream.of(section.about(), "latency.read.p50", "latency.write.p50"),
+                        section.also().stream())
+                .flatMap(name -> Stream.concat(
+                        Limits.measure(name).stream(),
+                        Stream.ofNullable(Quantity.of(name).measure())))
+                .toList();
     }
 
     /**
@@ -84,6 +109,23 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     @Override
     public SweepJob errand() {
         return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits);
+    }
+
+    private static SweepSection section(Loaded loaded) {
+        try {
+            return SweepSection.of(new Source("the scenario", loaded.resolvedYaml()));
+        } catch (InvalidScenarioException e) {
+            throw new IllegalStateException("what was read cannot be read again", e);
+        }
+    }
+
+    /** The notices of all combinations; a few, if they are many. */
+    public List<String> notices() {
+        return choices.stream()
+                .flatMap(one -> one.notices().stream())
+                .distinct()
+                .limit(loaded().notices().size() + FURTHER_NOTICES)
+                .toList();
     }
 
     private static Map<String, Draft> drafts(Loaded loaded) {
@@ -217,11 +259,19 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                                         && judged.measure(one.subject()) > 0));
     }
 
-    private static Ran ran(Judged judged) {
+    private Ran ran(Judged judged) {
         SortedMap<String, Double> measures = new TreeMap<>();
-        judged.measures().stream()
-                .filter(measured -> !Double.isNaN(measured.value()))
-                .forEach(measured -> measures.put(measured.measure(), measured.value()));
+        judged.measures().forEach(measured -> measures.put(measured.measure(), measured.value()));
+        asked.forEach(
+                one -> measures.computeIfAbsent(one.name(), name -> one.measure(judged.dossier())));
+        measures.values().removeIf(value -> value.isNaN());
+        SortedMap<String, Latencies> latencies = new TreeMap<>();
+        for (boolean reads : List.of(true, false)) {
+            Quantiles sent = RequestAccount.of(judged.dossier(), reads, clients).sent();
+            if (sent.count() > 0) {
+                latencies.put(Latencies.kind(reads), Latencies.of(sent));
+            }
+        }
         List<Unmet> unmet = judged.expectations().stream()
                 .filter(met -> !met.met())
                 .map(met -> new Unmet(
@@ -234,7 +284,13 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 with(judged, Verdict.Status.INVALID),
                 with(judged, Verdict.Status.UNKNOWN),
                 measures,
-                unmet);
+                unmet,
+                judged.findings().stream()
+                        .filter(one -> one.verdict().status() == Verdict.Status.VALID
+                                && one.verdict().tested())
+                        .map(Judged.Finding::checker)
+                        .toList(),
+                latencies);
     }
 
     private static List<String> with(Judged judged, Verdict.Status status) {

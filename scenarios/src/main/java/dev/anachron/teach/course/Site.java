@@ -1,5 +1,6 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.Syllabus.Lesson;
@@ -14,6 +15,7 @@ import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
+import dev.anachron.page.SweepView;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.view.Slide;
@@ -26,7 +28,9 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.search.sweep.Experiment;
 import dev.anachron.store.TraceStores;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,6 +54,7 @@ public final class Site {
     private final String version;
     private final SiteMap map;
     private final String address;
+    private final List<SiteView.Experiment> experiments = new ArrayList<>();
 
     /**
      * Prepares the site.
@@ -120,6 +125,20 @@ public final class Site {
         };
     }
 
+    /**
+     * Runs a scenario's own sweep, and writes its page.
+     *
+     * @param name the scenario as commands name it
+     */
+    public void write(String name, Experiment experiment)
+            throws InvalidScenarioException, CannotWriteException, IOException,
+                    InterruptedException {
+        SweepView page = SweepView.of(experiment.run(name, scratch));
+        String file = "experiments/" + SiteMap.page(page.summary().design().scenario());
+        folder.add(file, Content.of(ReportPage.html(page)));
+        experiments.add(new SiteView.Experiment(file, page.question(), page.answer()));
+    }
+
     /** The same report as that of the command {@code run}. */
     private Report report(Part part, TraceStores stores) {
         Scenario scenario = part.loaded().scenario();
@@ -164,6 +183,7 @@ public final class Site {
                                 one.challenge().title(),
                                 one.challenge().task()))
                         .toList(),
+                experiments,
                 map.syllabus().choices().stream()
                         .map(choice -> new Advice(
                                 choice.data(),

@@ -6,6 +6,7 @@ import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -72,7 +73,9 @@ class SweepTest {
         SortedMap<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(folder.resolve(out))) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
-                files.put(folder.resolve(out).relativize(file).toString(), Files.readString(file));
+                files.put(
+                        folder.resolve(out).relativize(file).toString(),
+                        Files.readString(file, StandardCharsets.ISO_8859_1));
             }
         }
         return files;
@@ -92,7 +95,14 @@ class SweepTest {
                 .containsPattern("\nread-index +0 of 12: 0 % \\(0 % to 24.2 %\\) +any promise")
                 .contains("expected: 3 of 3 expectations met");
         assertThat(files("a"))
-                .containsOnlyKeys("report.html", "scenario.yaml", "summary.json", "sweep.jsonl");
+                .containsKeys(
+                        "report.html",
+                        "scenario.yaml",
+                        "summary.json",
+                        "sweep.jsonl",
+                        "sweep.csv",
+                        "charts/curve.png",
+                        "charts/curve.svg");
         List<String> lines = file("a", "sweep.jsonl").lines().toList();
         assertThat(lines).hasSize(24);
         assertThat(lines.get(0)).startsWith("{\"variant\":\"base\",\"sets\":[],\"seed\":1,");

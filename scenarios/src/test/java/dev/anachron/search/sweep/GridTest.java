@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class GridTest {
     @Test
     void oneValueHoldsEverywhere() {
-        Grid grid = Grid.of(List.of("duration=5s", "faults.1={at: 1s, pause: n1}"));
+        Grid grid = grid(List.of("duration=5s", "faults.1={at: 1s, pause: n1}"));
         assertThat(grid.fixed()).containsExactly("duration=5s", "faults.1={at: 1s, pause: n1}");
         assertThat(grid.choices()).containsExactly(List.of());
     }
 
     @Test
     void severalValuesMakeEachCombination() {
-        Grid grid = Grid.of(List.of("a=1,2", "duration=5s", "b=x, y"));
+        Grid grid = grid(List.of("a=1,2", "duration=5s", "b=x, y"));
         assertThat(grid.fixed()).containsExactly("duration=5s");
         assertThat(grid.choices())
                 .containsExactly(
@@ -30,20 +30,24 @@ class GridTest {
 
     @Test
     void aValueThatIsGivenTwiceCountsOnce() {
-        assertThat(Grid.of(List.of("a=1,2, 1")).choices())
+        assertThat(grid(List.of("a=1,2, 1")).choices())
                 .containsExactly(List.of("a=1"), List.of("a=2"));
-        assertThat(Grid.of(List.of("a=1,1")).fixed()).containsExactly("a=1");
+        assertThat(grid(List.of("a=1,1")).fixed()).containsExactly("a=1");
     }
 
     @Test
     void commasInsideAValueDivideNothing() {
-        assertThat(Grid.of(List.of("nodes=[n1, n2],[n1, n2, n3]")).choices())
+        assertThat(grid(List.of("nodes=[n1, n2],[n1, n2, n3]")).choices())
                 .containsExactly(List.of("nodes=[n1, n2]"), List.of("nodes=[n1, n2, n3]"));
-        assertThat(Grid.of(List.of("story='a, b'")).choices()).containsExactly(List.of());
+        assertThat(grid(List.of("story='a, b'")).choices()).containsExactly(List.of());
     }
 
     @Test
     void whatIsNoChangeIsLeftToTheLoader() {
-        assertThat(Grid.of(List.of("nonsense, more")).fixed()).containsExactly("nonsense, more");
+        assertThat(grid(List.of("nonsense, more")).fixed()).containsExactly("nonsense, more");
+    }
+
+    private static Grid grid(List<String> sets) {
+        return Grid.of(sets.stream().map(Grid::values).toList());
     }
 }

@@ -8,7 +8,7 @@ import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.SeenInOrder;
 import dev.anachron.check.sequential.Sequential;
-
+import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,13 +33,25 @@ public final class CheckerRunner {
     private static final List<String> OF_READS =
             List.of("causal", "pram", "monotonic-reads", "read-your-writes");
 
+    private static final long LONG = 5_000_000;
+    private static final Dossier.Question<Long> CLIENTS = run -> run.history().operations().stream()
+            .map(Operation::client)
+            .distinct()
+            .count();
+
     private CheckerRunner() {}
 
     /** The verdicts of the checkers, in the same order. */
     public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run) {
         Map<String, Verdict> verdicts = open(checkers);
+        if (isLong(run)) {
+            checkers.stream()
+                    .filter(one -> one.name().equals(LINEARIZABLE))
+                    .forEach(one -> verdicts.put(LINEARIZABLE, one.judge(run)));
+        }
         for (Checker checker : checkers) {
-            if (!checker.name().equals(SEQUENTIAL)) {
+            if (!checker.name().equals(SEQUENTIAL)
+                    && !(checker.name().equals(LINEARIZABLE) && isLong(run))) {
                 verdicts.put(checker.name(), judge(checker, run, verdicts));
             }
         }
@@ -51,12 +63,17 @@ public final class CheckerRunner {
         return closed(verdicts);
     }
 
+    /** The weaker models take a time of clients times operations, which is too much for a reason of their own. */
+    private static boolean isLong(Dossier run) {
+        return run.answer(CLIENTS) * run.history().operations().size() > LONG;
+    }
+
     /** Does not search for what follows from linearizability, which was judged first. */
     private static Verdict judge(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
         return checker instanceof OrderChecker order
                         && Lattice.is(verdicts, LINEARIZABLE, Status.VALID)
                         && Lattice.implied(LINEARIZABLE).contains(checker.name())
-                ? order.atOnce(run)
+                ? isLong(run) ? Verdict.unknown("") : order.atOnce(run)
                 : checker.judge(run);
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Digits;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
@@ -100,5 +101,17 @@ public record OperationLatency(
         }
         Quantiles.Sample sample = counted.at(percentile.perMille() / 10.0);
         return sample.over() ? Double.POSITIVE_INFINITY : sample.millis();
+    }
+
+    /** {@code mean}, {@code median}, {@code p99.9}, {@code maximum}. */
+    public String statistic() {
+        if (percentile == null) {
+            return "mean";
+        }
+        return switch (percentile.perMille()) {
+            case 500 -> "median";
+            case 1000 -> "maximum";
+            default -> "p" + Digits.plain(percentile.perMille() / 10.0, 1);
+        };
     }
 }

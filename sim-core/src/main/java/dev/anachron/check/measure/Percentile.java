@@ -1,7 +1,6 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.SimTime;
-
 import java.util.stream.LongStream;
 
 /**
@@ -52,5 +51,10 @@ public record Percentile(int perMille) {
         }
         long rank = (sorted.length * (long) perMille + 999) / 1000;
         return SimTime.toMillis(sorted[(int) Math.max(0, rank - 1)]);
+    }
+
+    /** The number of samples with which five lie beyond it. With fewer it is mostly chance, and tends to be too low. */
+    public long fewestSamples() {
+        return perMille == 1000 ? 1 : 5000 / (1000 - perMille);
     }
 }

@@ -45,17 +45,8 @@ public record ShownLatency(OperationLatency measure, RequestAccount account) {
                 : quantiles.at(percentile.perMille() / 10.0);
     }
 
-    /** {@code mean}, {@code median}, {@code p99.9}, {@code maximum}. */
     public String statistic() {
-        Percentile percentile = measure.percentile();
-        if (percentile == null) {
-            return "mean";
-        }
-        return switch (percentile.perMille()) {
-            case 500 -> "median";
-            case 1000 -> "maximum";
-            default -> "p" + Digits.plain(percentile.perMille() / 10.0, 1);
-        };
+        return measure.statistic();
     }
 
     /** The value with the skipped requests, if that is far worse. */

@@ -73,7 +73,7 @@ public final class WriteOrder {
             return new WriteOrder(writes, calls);
         }
 
-        trace.events().forEach(event -> {
+        trace.events().insightsAndCalls().forEach(event -> {
             if (event instanceof Invoked invoked) {
                 calls.add(invoked);
             } else if (event instanceof Completed completed) {

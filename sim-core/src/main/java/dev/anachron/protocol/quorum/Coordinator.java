@@ -87,7 +87,12 @@ final class Coordinator {
     /** Describes the latest round for each client. */
     void describe(NodeState.Fields fields) {
         SortedMap<NodeId, Round> current = new TreeMap<>();
-        rounds.values().forEach(round -> current.put(round.ticket.client(), round));
+        for (Round round : rounds.values()) {
+            current.put(round.ticket.client(), round);
+            if (current.size() > ROUNDS_SHOWN) {
+                break; // tickets are in the order of their clients
+            }
+        }
         current.values().stream()
                 .limit(ROUNDS_SHOWN)
                 .forEach(round -> fields.put("for " + round.ticket.client(), round.progress()));

@@ -6,7 +6,6 @@ import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
@@ -44,24 +43,25 @@ record Extract(long fromNanos, long toNanos) {
     }
 
     private static Extract around(long at, Run run) {
-        long margin = margin(run, sent -> Math.abs(sent - at));
+        long margin = margin(run, at, sent -> Math.abs(sent - at));
         return new Extract(Math.max(0, at - margin), Math.min(OverTime.endNanos(run), at + margin));
     }
 
     private static long beginning(Run run) {
-        return run.trace().of(Sent.class).mapToLong(Sent::atNanos).min().orElse(0);
+        return run.trace().of(Sent.class).mapToLong(Sent::atNanos).findFirst().orElse(0);
     }
 
     private static Extract from(long at, Run run) {
         return new Extract(
-                at, Math.min(OverTime.endNanos(run), at + margin(run, sent -> sent - at)));
+                at, Math.min(OverTime.endNanos(run), at + margin(run, at, sent -> sent - at)));
     }
 
     /** The longest of these times with few enough messages. */
-    private static long margin(Run run, LongUnaryOperator off) {
+    private static long margin(Run run, long at, LongUnaryOperator off) {
         long widest = MARGINS_NANOS.get(0);
         long[] offs = run.trace()
                 .of(Sent.class)
+                .takeWhile(sent -> sent.atNanos() - at <= widest)
                 .mapToLong(sent -> off.applyAsLong(sent.atNanos()))
                 .filter(one -> one <= widest)
                 .sorted()

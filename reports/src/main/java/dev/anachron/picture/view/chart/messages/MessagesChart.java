@@ -62,6 +62,7 @@ public final class MessagesChart extends AbstractChart implements Chart {
         Extract extract = Extract.of(judged);
         Drawn drawn = new Drawn(lanes(judged));
         judged.run().trace().events().stream()
+                .takeWhile(event -> event.atNanos() <= extract.toNanos())
                 .filter(event -> extract.has(event.atNanos()))
                 .forEach(drawn::take);
         double from = OverTime.seconds(extract.fromNanos());

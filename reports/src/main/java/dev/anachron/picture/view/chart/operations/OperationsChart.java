@@ -17,8 +17,8 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +74,10 @@ public final class OperationsChart extends AbstractChart implements Chart {
                 judged.run(),
                 heading(judged, stale.size()),
                 new Axis.Lanes("", lanes),
-                series(judged, one -> lanes.indexOf(one.client().name()), stale));
+                series(
+                        judged,
+                        one -> Collections.binarySearch(lanes, one.client().name()),
+                        stale));
     }
 
     static SortedSet<Integer> stale(Judged judged) {

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart.queue;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -13,7 +14,6 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.WaitingRequests;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -66,11 +66,18 @@ public final class QueueChart extends AbstractChart implements Chart {
         }
     }
 
+    private record Queues(Windows windows) implements Dossier.Question<List<Queue>> {
+        @Override
+        public List<Queue> answer(Dossier run) {
+            return queues(run, windows);
+        }
+    }
+
     /** The long ones, the longest first. */
-    private static List<Queue> queues(Judged judged, Windows windows) {
+    private static List<Queue> queues(Dossier run, Windows windows) {
         Map<NodeId, Queue> queues = new TreeMap<>();
         WaitingRequests.follow(
-                judged.run().trace().events(),
+                run.trace().events(),
                 (node, atNanos, length) -> queues.computeIfAbsent(
                                 node, unused -> new Queue(node, windows.count()))
                         .change(windows.at(atNanos), length));
@@ -83,13 +90,13 @@ public final class QueueChart extends AbstractChart implements Chart {
 
     @Override
     public boolean applies(Judged judged) {
-        return !queues(judged, Windows.of(judged.run())).isEmpty();
+        return !judged.dossier().answer(new Queues(Windows.of(judged.run()))).isEmpty();
     }
 
     @Override
     public Figure draw(Judged judged) {
         Windows windows = Windows.of(judged.run());
-        List<Queue> queues = queues(judged, windows);
+        List<Queue> queues = judged.dossier().answer(new Queues(windows));
         List<Series> series = new ArrayList<>();
         for (Queue queue : queues.subList(0, Math.min(ROLES.size(), queues.size()))) {
             series.add(new Series.Line(

@@ -1,0 +1,23 @@
+package dev.anachron.export;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Rows as RFC 4180 has them. */
+final class Csv {
+    private Csv() {}
+
+    static String row(List<String> fields) {
+        return fields.stream().map(Csv::field).collect(Collectors.joining(",", "", "\r\n"));
+    }
+
+    private static String field(String text) {
+        boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
+        return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
+    }
+
+    /** A user's text, which a spreadsheet must not take for a formula. */
+    static String text(String text) {
+        return text.matches("(?s)\\s*[-=+@].*") ? "'" + text : text;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.anachron.picture.view.sweep;
+
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Factor;
+import dev.anachron.sweep.Quantity;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** Axes that fit their numbers, and are logarithmic if those need it. */
+final class SweepAxes {
+    private static final double MARGIN = 0.06;
+    private static final int TICKS_AT_MOST = 12;
+    /** From this ratio on, the smaller results would lie flat on a linear axis. */
+    private static final double WIDE_RATIO = 25;
+
+    private SweepAxes() {}
+
+    /** Logarithmic if the values are spread more evenly so. */
+    static Axis of(Factor factor) {
+        double[] values = factor.numbers().values().stream()
+                .mapToDouble(one -> one)
+                .sorted()
+                .toArray();
+        double least = values[0];
+        double most = values[values.length - 1];
+        boolean logarithmic = least > 0
+                && most >= 8 * least
+                && values.length > 2
+                && widestGap(values, Scale.LOG) < widestGap(values, Scale.LINEAR);
+        Axis.Numbers axis = around(factor.path(), factor.unit(), logarithmic, least, most);
+        return values.length > TICKS_AT_MOST
+                ? axis
+                : new Axis.Ticked(axis, DoubleStream.of(values).boxed().toList());
+    }
+
+    private static double widestGap(double[] sorted, Scale scale) {
+        return IntStream.range(1, sorted.length)
+                        .mapToDouble(i -> scale.position(sorted[i]) - scale.position(sorted[i - 1]))
+                        .max()
+                        .orElseThrow()
+                / (scale.position(sorted[sorted.length - 1]) - scale.position(sorted[0]));
+    }
+
+    static Axis.Numbers of(Quantity quantity, List<Estimate> estimates) {
+        DoubleSummaryStatistics means = finite(estimates.stream().mapToDouble(Estimate::mean));
+        double most = finite(estimates.stream().mapToDouble(Estimate::high)).getMax();
+        if (quantity.unit().equals("%") && means.getCount() > 0 && means.getMin() > 80) {
+            return around(
+                    quantity.words(),
+                    "%",
+                    false,
+                    Math.min(
+                            99.9,
+                            finite(estimates.stream().mapToDouble(Estimate::low))
+                                    .getMin()),
+                    100);
+        }
+        // Results without a number are marked at the upper edge.
+        return of(
+                quantity.words(),
+                quantity.unit(),
+                means,
+                most * (means.getCount() < estimates.size() ? 1.25 : 1));
+    }
+
+    static Axis.Numbers of(String label, String unit, DoubleSummaryStatistics values, double most) {
+        boolean logarithmic = values.getCount() > 0
+                && values.getMin() > 0
+                && values.getMax() >= WIDE_RATIO * values.getMin()
+                && !unit.equals("%");
+        return around(
+                label,
+                unit,
+                logarithmic,
+                logarithmic ? values.getMin() : Math.min(0, values.getMin()),
+                most > 0 ? most : 1);
+    }
+
+    static DoubleSummaryStatistics finite(DoubleStream values) {
+        return values.filter(Double::isFinite).summaryStatistics();
+    }
+
+    private static Axis.Numbers around(
+            String label, String unit, boolean logarithmic, double least, double most) {
+        String named = unit.equals("/s") ? "per second" : unit;
+        if (logarithmic) {
+            double room = StrictMath.pow(most / least, MARGIN);
+            return new Axis.Numbers(label, named, Scale.LOG, least / room, most * room);
+        }
+        double room = MARGIN * (most - least);
+        return new Axis.Numbers(label, named, Scale.LINEAR, least - room / 2, most + room);
+    }
+
+    /** The place of a value; just inside the far edge if it is infinite. */
+    static double place(double value, Axis.Numbers axis) {
+        if (Double.isInfinite(value)) {
+            return axis.scale() == Scale.LOG
+                    ? axis.to() / StrictMath.pow(axis.to() / axis.from(), MARGIN / 2)
+                    : axis.to() - (axis.to() - axis.from()) * MARGIN / 2;
+        }
+        return Math.max(axis.from(), Math.min(axis.to(), value));
+    }
+}

@@ -1,0 +1,172 @@
+package dev.anachron.picture.view.sweep;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.sweep.Curve;
+import dev.anachron.sweep.CurveSentence;
+import dev.anachron.sweep.Curves;
+import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.Summary;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Chooses the charts of a sweep. */
+public final class SweepCharts {
+    private static final int LINES_PER_CHART = 12;
+    private static final int ROWS_PER_CHART = 20;
+    private static final int PARTS_AT_MOST = 10;
+    /** Throughput gets a chart if it differs by this factor between cells. */
+    private static final double VARIES = 1.5;
+
+    /** Latency gets no chart if it differs less, unless the scenario asks for it. */
+    private static final double BARELY_VARIES = 1.1;
+
+    private final Map<String, Figure> charts = new LinkedHashMap<>();
+    private final Summary summary;
+    private final String seeds;
+
+    private SweepCharts(Summary summary) {
+        this.summary = summary;
+        this.seeds = Counts.grouped(summary.seeds(), "seed");
+    }
+
+    /** By the name of their file, the answer first. */
+    public static Map<String, Figure> of(Summary summary) {
+        SweepCharts all = new SweepCharts(summary);
+        Curves curves = summary.curves();
+        String question = summary.topic().question();
+        all.curve(
+                "curve",
+                question.isEmpty() ? title(curves.answer().quantity()) : question,
+                curves.answer());
+        curves.asked().stream()
+                .filter(one -> !one.equals(curves.answer())
+                        || curves.asked().stream()
+                                .skip(1)
+                                .anyMatch(other -> whole(other).equals(whole(one))))
+                .collect(Collectors.groupingBy(
+                        SweepCharts::whole, LinkedHashMap::new, Collectors.toList()))
+                .forEach(all::further);
+        DoubleSummaryStatistics latencies = curves.latency().means();
+        if (curves.asked().stream().allMatch(one -> one.quantity().latency().isEmpty())
+                && latencies.getMax() <= BARELY_VARIES * latencies.getMin()) {
+            return all.charts;
+        }
+        if (latencies.getCount() > 1) {
+            if (curves.throughput().means().getMax()
+                    > VARIES * curves.throughput().means().getMin()) {
+                all.tradeOff("throughput", curves.throughput());
+            }
+            if (curves.staleness().means().getMax() > 0) {
+                all.tradeOff("staleness", curves.staleness());
+            }
+        }
+        PercentilesChart.of(curves.latency(), all.seeds, LINES_PER_CHART)
+                .ifPresent(figure -> all.charts.put("percentiles", figure));
+        return all.charts;
+    }
+
+    /** The line in the corner of each file. */
+    public static String source(Summary summary) {
+        return summary.design().scenario() + " · "
+                + (summary.seeds() == 1
+                        ? "one seed"
+                        : Digits.grouped(summary.seeds()) + " seeds, 95 % intervals");
+    }
+
+    private static String whole(Curve curve) {
+        return SelectedMeasure.wholeOf(curve.quantity().name());
+    }
+
+    private static String title(Quantity quantity) {
+        return "The " + quantity.words();
+    }
+
+    private void curve(String name, String title, Curve curve) {
+        if (curve.estimates().stream().anyMatch(one -> !Double.isNaN(one.mean()))) {
+            add(
+                    name,
+                    title,
+                    CurveSentence.of(curve),
+                    curve.lines(),
+                    (heading, lines) -> CurveChart.of(
+                            heading, curve.quantity(), summary.topic().axis(), lines));
+        }
+    }
+
+    /** One measure of several clients or regions shares a chart. */
+    private void further(String measure, List<Curve> curves) {
+        if (curves.size() == 1) {
+            curve("curve-" + measure, title(curves.get(0).quantity()), curves.get(0));
+            return;
+        }
+        Map<String, List<Estimate>> all = new LinkedHashMap<>();
+        for (Curve curve : curves) {
+            String clients = SelectedMeasure.clientsOf(curve.quantity().name());
+            curve.lines()
+                    .forEach((name, line) -> all.put(
+                            (name + (clients.isEmpty() ? " all" : " @" + clients)).strip(), line));
+        }
+        Quantity whole = Quantity.of(measure);
+        if (summary.topic().axis().isEmpty()) {
+            add(
+                    "curve-" + measure,
+                    title(whole) + ", by client",
+                    "",
+                    curves.get(0).lines(),
+                    (heading, rows) -> CurveChart.byClient(
+                            heading, whole, List.copyOf(rows.keySet()), curves));
+        } else {
+            add(
+                    "curve-" + measure,
+                    title(whole) + ", by client",
+                    "",
+                    all,
+                    (heading, lines) ->
+                            CurveChart.of(heading, whole, summary.topic().axis(), lines));
+        }
+    }
+
+    private void tradeOff(String name, Curve other) {
+        Curve latency = summary.curves().latency();
+        add(
+                "latency-" + name,
+                "Latency against " + name,
+                summary.topic()
+                        .axis()
+                        .map(axis -> "Each line follows " + axis.path())
+                        .orElse(""),
+                latency.lines(),
+                (heading, lines) -> TradeOffChart.of(heading, latency, lines, other));
+    }
+
+    /** Too many lines for one chart are divided among several. */
+    private void add(
+            String name,
+            String title,
+            String subtitle,
+            Map<String, List<Estimate>> lines,
+            BiFunction<Figure.Heading, Map<String, List<Estimate>>, Figure> chart) {
+        int most = summary.topic().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
+        int parts = (lines.size() + most - 1) / most;
+        long size = (lines.size() + parts - 1) / parts;
+        for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
+            Map<String, List<Estimate>> some = new LinkedHashMap<>();
+            lines.entrySet().stream()
+                    .skip(part * size)
+                    .limit(size)
+                    .forEach(line -> some.put(line.getKey(), line.getValue()));
+            String below = parts == 1 ? subtitle : "Part " + (part + 1) + " of " + parts;
+            charts.put(
+                    part == 0 ? name : name + "-" + (part + 1),
+                    chart.apply(new Figure.Heading(title, below, title + " " + below, ""), some));
+        }
+    }
+}

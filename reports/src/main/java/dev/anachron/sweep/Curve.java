@@ -1,0 +1,66 @@
+package dev.anachron.sweep;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A quantity in every cell of a sweep. */
+public record Curve(Topic topic, Quantity quantity, List<Estimate> estimates) {
+    /** The estimates that differ only in the setting on the axis, in its order, by the name of their line. */
+    public Map<String, List<Estimate>> lines() {
+        Map<String, List<Estimate>> lines = new LinkedHashMap<>();
+        Optional<Factor> axis = topic.axis();
+        estimates.forEach(one -> lines.computeIfAbsent(
+                        name(one.cell(), factor -> !axis.equals(Optional.of(factor))),
+                        unused -> new ArrayList<>())
+                .add(one));
+        axis.ifPresent(factor -> lines.values()
+                .forEach(line ->
+                        line.sort(Comparator.comparingDouble(one -> factor.number(one.cell())))));
+        return lines;
+    }
+
+    public boolean hasVariants() {
+        return estimates.size() > 1
+                && !estimates
+                        .get(0)
+                        .cell()
+                        .variant()
+                        .equals(estimates.get(1).cell().variant());
+    }
+
+    /** What tells a cell from all others: {@code batched, rate=100/s}. */
+    public String name(Cell cell) {
+        return estimates.size() == 1 ? cell.variant() : name(cell, factor -> true);
+    }
+
+    private String name(Cell cell, Predicate<Factor> named) {
+        return Stream.concat(
+                        hasVariants() ? Stream.of(cell.variant()) : Stream.empty(),
+                        topic.factors().stream()
+                                .filter(named)
+                                .map(factor -> shortPath(factor) + "=" + factor.value(cell)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The path without the sections that go without saying. */
+    public static String shortPath(Factor factor) {
+        return factor.path()
+                .replaceFirst("^(cluster\\.settings|cluster|clients|network\\.between)\\.", "");
+    }
+
+    /** The means that can be drawn. */
+    public DoubleSummaryStatistics means() {
+        return estimates.stream()
+                .mapToDouble(Estimate::mean)
+                .filter(Double::isFinite)
+                .summaryStatistics();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.anachron.sweep;
+
+import dev.anachron.base.Enumerations;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The finding of a curve in one sentence. It calls a number higher or lower only if the intervals show that. */
+public final class CurveSentence {
+    private static final int LINES_AT_MOST = 3;
+    private static final Comparator<Estimate> BY_MEAN = Comparator.comparingDouble(Estimate::mean);
+
+    private CurveSentence() {}
+
+    public static String of(Curve curve) {
+        return finding(curve)
+                + Remarks.reservation(curve)
+                        .map(clause -> " But " + clause + ".")
+                        .orElse("");
+    }
+
+    private static String finding(Curve curve) {
+        List<Estimate> known = measured(curve.estimates());
+        String subject = "The " + curve.quantity().words();
+        if (known.isEmpty()) {
+            return "No run measured the " + curve.quantity().words() + ".";
+        }
+        if (known.size() == 1) {
+            Estimate only = known.get(0);
+            return subject + " was " + value(only) + " ("
+                    + (only.hasInterval() ? "95 % interval: " : "") + only.interval() + ")"
+                    + (curve.estimates().size() > 1 ? " with " + curve.name(only.cell()) : "")
+                    + ".";
+        }
+        if (known.stream().allMatch(one -> one.measured() == 1)) {
+            return subject + " was " + span(known) + "; a comparison needs more than one seed.";
+        }
+        return curve.topic()
+                        .axis()
+                        .map(axis -> trends(curve, axis))
+                        .orElseGet(() -> subject + " " + ranking(curve, known))
+                + ".";
+    }
+
+    private static List<Estimate> measured(List<Estimate> all) {
+        return all.stream().filter(one -> one.measured() > 0).toList();
+    }
+
+    private static String value(Estimate one) {
+        return (Double.isFinite(one.mean()) ? one.text() : "unbounded")
+                + (one.tally().overloaded() > 0 ? " under overload" : "");
+    }
+
+    private static String span(List<Estimate> all) {
+        String least = value(Collections.min(all, BY_MEAN));
+        String most = value(Collections.max(all, BY_MEAN));
+        return least.equals(most) ? least : least + " to " + most;
+    }
+
+    private static long pairs(List<Estimate> all) {
+        return Math.max(1, all.size() * (all.size() - 1L) / 2);
+    }
+
+    private static String ranking(Curve curve, List<Estimate> all) {
+        Estimate least = Collections.min(all, BY_MEAN);
+        Estimate most = Collections.max(all, BY_MEAN);
+        Function<Estimate, String> with =
+                one -> "with " + curve.name(one.cell()) + " (" + value(one) + ")";
+        if (!least.isBelow(most, pairs(all))) {
+            return "showed no clear difference (" + span(all) + ")";
+        }
+        boolean lowest = all.size() > 2
+                && all.stream().allMatch(one -> one.equals(least) || least.isBelow(one, 1));
+        return lowest
+                ? "was lowest " + with.apply(least) + ", and reached " + value(most) + " with "
+                        + curve.name(most.cell())
+                : "was lower " + with.apply(least) + " than " + with.apply(most);
+    }
+
+    /** Of many lines, it tells the lowest and the highest. */
+    private static String trends(Curve curve, Factor axis) {
+        List<Map.Entry<String, List<Estimate>>> lines = curve.lines().entrySet().stream()
+                .map(line -> Map.entry(line.getKey(), measured(line.getValue())))
+                .filter(line -> !line.getValue().isEmpty())
+                .toList();
+        int among = lines.size();
+        if (among > LINES_AT_MOST) {
+            lines = lines.stream()
+                    .sorted(Comparator.comparingDouble(line ->
+                            line.getValue().stream().mapToDouble(Estimate::mean).sum()))
+                    .toList();
+            lines = List.of(lines.get(0), lines.get(among - 1));
+        }
+        List<String> clauses = new ArrayList<>();
+        for (var line : lines) {
+            String path = clauses.isEmpty() ? Curve.shortPath(axis) + "=" : "";
+            String start = !clauses.isEmpty()
+                    ? "with " + line.getKey() + ", it "
+                    : (line.getKey().isEmpty() ? "The " : "With " + line.getKey() + ", the ")
+                            + curve.quantity().words() + " ";
+            clauses.add(start + trend(line.getValue(), axis, path, among));
+        }
+        return String.join("; ", clauses);
+    }
+
+    /** Numbers under overload depend on the length of the run, so a trend ends before them. */
+    private static String trend(List<Estimate> line, Factor axis, String path, int among) {
+        List<Estimate> steady = line.stream()
+                .filter(one -> one.tally().overloaded() == 0 && Double.isFinite(one.mean()))
+                .toList();
+        List<Estimate> others =
+                line.stream().filter(one -> !steady.contains(one)).toList();
+        if (others.isEmpty()) {
+            return course(steady, axis, path, among);
+        }
+        boolean atEnd =
+                others.size() > 1 && others.equals(line.subList(steady.size(), line.size()));
+        String where = atEnd
+                ? "from " + axis.value(others.get(0).cell()) + " on"
+                : "at "
+                        + Enumerations.first(
+                                LINES_AT_MOST,
+                                others.stream()
+                                        .map(one -> axis.value(one.cell()))
+                                        .toList());
+        String state = others.stream().allMatch(one -> one.tally().overloaded() > 0)
+                ? "met overload "
+                : "had no steady value ";
+        return (steady.isEmpty() ? "" : course(steady, axis, path, among) + ", and ")
+                + state
+                + where;
+    }
+
+    private static String course(List<Estimate> line, Factor axis, String path, int among) {
+        Estimate first = line.get(0);
+        Estimate last = line.get(line.size() - 1);
+        Estimate least = Collections.min(line, BY_MEAN);
+        Estimate most = Collections.max(line, BY_MEAN);
+        long picked = among * pairs(line);
+        Function<Estimate, String> at = one ->
+                one.text() + " at " + (one.equals(first) ? path : "") + axis.value(one.cell());
+        if (line.size() == 1) {
+            return "was " + at.apply(first);
+        } else if (least.isBelow(first, picked) && least.isBelow(last, picked)) {
+            return "fell from " + at.apply(first) + " to " + at.apply(least) + ", and rose to "
+                    + at.apply(last);
+        } else if (first.isBelow(most, picked) && last.isBelow(most, picked)) {
+            return "rose from " + at.apply(first) + " to " + at.apply(most) + ", and fell to "
+                    + at.apply(last);
+        } else if (first.isBelow(last, among) || last.isBelow(first, among)) {
+            return (first.mean() < last.mean() ? "rose" : "fell") + " from " + at.apply(first)
+                    + " to " + at.apply(last);
+        } else if (least.isBelow(most, picked)) {
+            return "varied between " + at.apply(least) + " and " + at.apply(most);
+        }
+        if (line.stream()
+                .allMatch(one -> one.quantity().text(one.low()).equals(first.text())
+                        && one.quantity().text(one.high()).equals(first.text()))) {
+            return "stayed at " + first.text();
+        }
+        return "showed no clear change from " + path + axis.value(first.cell()) + " to "
+                + axis.value(last.cell()) + " (" + span(line) + ")";
+    }
+}

@@ -1,0 +1,25 @@
+package dev.anachron.sweep;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A setting that a sweep varies.
+ *
+ * @param index its place in the {@link Cell#sets} of every cell
+ * @param numbers for each {@code path=value}, the value in the unit; empty unless all are different numbers
+ */
+public record Factor(int index, String path, String unit, Map<String, Double> numbers) {
+    public boolean isNumeric() {
+        return !numbers.isEmpty();
+    }
+
+    public double number(Cell cell) {
+        return Objects.requireNonNull(numbers.get(cell.sets().get(index)));
+    }
+
+    /** The value as it was written. */
+    public String value(Cell cell) {
+        return cell.sets().get(index).substring(path.length() + 1);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anachron.sweep;
+
+import dev.anachron.base.Digits;
+import dev.anachron.check.Measure;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.report.Limits;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A number that a sweep reports for each cell.
+ *
+ * @param name as a scenario has it
+ * @param measure null for the chance that the promise of this name breaks
+ */
+public record Quantity(String name, @Nullable Measure measure) {
+    private static final Map<String, String> WORDS = Map.ofEntries(
+            Map.entry("stale-share", "share of stale reads"),
+            Map.entry("stale-reads", "number of stale reads"),
+            Map.entry("lost-writes", "number of lost writes"),
+            Map.entry("elections", "number of elections"),
+            Map.entry("aborts", "number of aborts"),
+            Map.entry("messages-per-operation", "number of messages per operation"),
+            Map.entry("unavailable-for", "longest outage"),
+            Map.entry("availability", "availability"),
+            Map.entry("throughput", "throughput"),
+            Map.entry("staleness.max", "greatest staleness"),
+            Map.entry("staleness.p50", "median staleness"),
+            Map.entry("staleness.p99", "p99 of staleness"),
+            Map.entry("utilisation.disk", "utilisation of the busiest disk"),
+            Map.entry("utilisation.processor", "utilisation of the busiest processor"));
+
+    /** A percentile "of reads" counts those without an answer, whichever measure was named. */
+    public static Quantity of(String name) {
+        String counted = OperationLatency.named(name)
+                .filter(one ->
+                        one.percentile() != null && one.among() == OperationLatency.Among.ANSWERED)
+                .map(one -> new OperationLatency(
+                                        one.reads(), OperationLatency.Among.SENT, one.percentile())
+                                .name()
+                        + name.substring(one.name().length()))
+                .orElse(name);
+        return new Quantity(name, Limits.measure(counted).orElse(null));
+    }
+
+    public Optional<OperationLatency> latency() {
+        return OperationLatency.named(name);
+    }
+
+    public boolean isChance() {
+        return measure == null;
+    }
+
+    /** A noun phrase without its article. */
+    public String words() {
+        String whole = SelectedMeasure.wholeOf(name);
+        return isChance()
+                ? "chance of breaking " + name
+                : latency()
+                                .map(one -> one.statistic() + (one.reads() ? " read" : " write")
+                                        + " latency")
+                                .orElse(WORDS.getOrDefault(whole, "value of " + whole))
+                        + SelectedMeasure.suffix(name);
+    }
+
+    public String unit() {
+        return measure == null || measure.most() == 1 ? "%" : measure.unit();
+    }
+
+    /** In {@link #unit}; NaN if the run does not tell. */
+    double in(RunLine.Ran run, Tally cell) {
+        if (measure == null) {
+            return run.violated().contains(name)
+                    ? 100
+                    : run.undecided().contains(name) || !cell.tested(name) ? Double.NaN : 0;
+        }
+        return run.measures().getOrDefault(measure.name(), Double.NaN)
+                * (measure.most() == 1 ? 100 : 1);
+    }
+
+    public String text(double value) {
+        if (!Double.isFinite(value)) {
+            return Double.isNaN(value)
+                    ? "not measured"
+                    : latency().isPresent() ? "no answer" : "never";
+        }
+        return number(value) + (unit().isEmpty() || unit().startsWith("/") ? "" : " ") + unit();
+    }
+
+    String number(double value) {
+        return value >= 1000
+                ? Digits.grouped(Math.round(value))
+                : unit().equals("%")
+                        ? Digits.percent(value, value < 1 || value > 99 ? 2 : 1)
+                        : Digits.brief(value);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.anachron.sweep;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.check.lattice.LevelMap;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.txn.Isolation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a reader must know beside the number of a cell: its promises, and what the number leaves out. */
+public final class Remarks {
+    private static final double NOTABLY_SKIPPED = 0.1;
+    private static final double NOTABLY_FAILED = 0.001;
+    private static final List<LevelMap> MAPS = List.of(Lattice.MAP, Isolation.MAP);
+
+    private Remarks() {}
+
+    public static boolean implies(String strong, String weak) {
+        return !strong.equals(weak)
+                && MAPS.stream()
+                        .anyMatch(map -> map.has(strong) && map.implied(strong).contains(weak));
+    }
+
+    /** Without those that another of them implies; first the one that implies most. */
+    public static List<String> strongest(Collection<String> promises) {
+        return promises.stream()
+                .filter(one -> promises.stream().noneMatch(other -> implies(other, one)))
+                .sorted(Comparator.comparingLong(one ->
+                        -promises.stream().filter(other -> implies(one, other)).count()))
+                .toList();
+    }
+
+    /** The strongest promises that broke, and the strongest models that held, with this many names of each. */
+    public static String promises(Tally tally, int names) {
+        List<String> parts = new ArrayList<>();
+        add(
+                "broke ",
+                strongest(tally.violated().keySet()).stream()
+                        .map(one -> one + inRuns(tally.violated(one).count(), tally))
+                        .toList(),
+                names + 1,
+                parts);
+        add("undecided: ", strongest(tally.undecided().keySet()), names, parts);
+        List<String> models = tally.held().stream()
+                .filter(one -> MAPS.stream().anyMatch(map -> map.has(one)))
+                .toList();
+        add("kept ", models.isEmpty() ? tally.held() : strongest(models), names, parts);
+        return parts.isEmpty() ? "no promise tested" : String.join("; ", parts);
+    }
+
+    private static void add(String verb, List<String> names, int most, List<String> parts) {
+        if (!names.isEmpty()) {
+            parts.add(verb + Enumerations.first(most, names));
+        }
+    }
+
+    private static String inRuns(long count, Tally tally) {
+        return count == tally.runs() ? "" : " in " + count + " of " + tally.runs() + " runs";
+    }
+
+    public static List<String> caveats(Estimate estimate) {
+        Tally tally = estimate.tally();
+        List<String> caveats = new ArrayList<>();
+        if (tally.overloaded() > 0) {
+            caveats.add("overloaded" + inRuns(tally.overloaded(), tally));
+        }
+        if (estimate.measured() > 0 && estimate.measured() < tally.runs()) {
+            caveats.add("measured" + inRuns(estimate.measured(), tally));
+        }
+        if (tally.vacuous().count() > 0) {
+            caveats.add("no real test" + inRuns(tally.vacuous().count(), tally));
+        }
+        if (estimate.quantity().latency().isPresent()
+                || estimate.quantity().name().startsWith("throughput")) {
+            if (failed(tally) > 0) {
+                caveats.add(percent(failed(tally)) + " of requests failed");
+            }
+            if (skipped(tally) >= NOTABLY_SKIPPED) {
+                caveats.add("clients skipped " + percent(skipped(tally)) + " of requests");
+            }
+        }
+        fewSamples(estimate).ifPresent(caveats::add);
+        return caveats;
+    }
+
+    /** What could flatter the latencies of a curve, as a clause; overload is told by itself. */
+    static Optional<String> reservation(Curve curve) {
+        List<Tally> steady = curve.estimates().stream()
+                .map(Estimate::tally)
+                .filter(one -> one.overloaded() == 0)
+                .toList();
+        double failed = steady.stream()
+                .mapToDouble(Remarks::failed)
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
+        double skipped = steady.stream()
+                .mapToDouble(Remarks::skipped)
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
+        Optional<OperationLatency> latency = curve.quantity().latency();
+        List<String> clauses = new ArrayList<>();
+        if (latency.filter(one -> one.percentile() == null).isPresent()
+                && failed >= NOTABLY_FAILED) {
+            clauses.add("up to " + percent(failed) + " of requests failed and are left out");
+        }
+        if (latency.isPresent() && skipped >= NOTABLY_SKIPPED) {
+            clauses.add("clients skipped up to " + percent(skipped) + " of requests");
+        }
+        if (curve.estimates().stream().anyMatch(one -> fewSamples(one).isPresent())) {
+            clauses.add("some runs have too few operations for this percentile");
+        }
+        return clauses.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", clauses));
+    }
+
+    private static double failed(Tally tally) {
+        double failed = Stream.of("refused", "timed-out", "abandoned")
+                .mapToDouble(one -> tally.mean("requests." + one))
+                .sum();
+        return failed / (failed + tally.mean("requests.answered"));
+    }
+
+    private static double skipped(Tally tally) {
+        return tally.mean("requests.skipped") / tally.mean("requests.offered");
+    }
+
+    private static String percent(double share) {
+        return Digits.percent(100 * share, 0) + " %";
+    }
+
+    private static Optional<String> fewSamples(Estimate estimate) {
+        Optional<OperationLatency> latency = estimate.quantity().latency();
+        boolean reads = latency.map(OperationLatency::reads).orElse(true);
+        return latency.flatMap(one -> Optional.ofNullable(one.percentile()))
+                .or(() -> Optional.of(Percentile.P99)
+                        .filter(one -> estimate.quantity().name().startsWith("staleness.p99")))
+                .flatMap(percentile -> estimate.tally()
+                        .latencies(reads)
+                        .map(all -> all.count() / all.runs())
+                        .filter(count -> count < percentile.fewestSamples())
+                        .map(count -> "only " + Counts.grouped(count, Latencies.kind(reads))
+                                + " per run, of " + Digits.grouped(percentile.fewestSamples())
+                                + " needed"));
+    }
+}

@@ -1,0 +1,190 @@
+package dev.anachron.load.experiment;
+
+import dev.anachron.base.Digits;
+import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Source;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
+import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Span;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Text;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.report.Limits;
+import dev.anachron.text.Place;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a scenario says under {@code sweep:}.
+ *
+ * @param place null if it has no such section
+ * @param about the scenario's subject; empty for none
+ * @param seeds null if it names none
+ */
+public record SweepSection(
+        @Nullable Place place,
+        String about,
+        @Nullable Span seeds,
+        List<Varied> vary,
+        List<String> also) {
+    public static final String KEY = "sweep";
+    private static final List<String> SCALES = List.of("linear", "log");
+    private static final List<Key> RANGE = List.of(
+            new Key("from", "The first value."),
+            new Key("to", "The last value."),
+            new Key(
+                    "points",
+                    "The number of values. Default: 5, or each of up to 12 whole numbers."),
+            new Key("step", "The distance between values, in place of 'points'."),
+            new Key("scale", Syntax.oneOf(SCALES), "How the points are spread. Default: linear."));
+    public static final List<Key> DECLARED = List.of(
+            new Key("seeds", "The first and the last seed. Default: 1..100."),
+            new Key(
+                    "vary",
+                    Syntax.mapOf(Syntax.either(
+                            Syntax.single(), Syntax.listOf(Syntax.any()), Syntax.keys(RANGE))),
+                    "For each path, a list of values or a range. Every combination runs; the first path with numbers is the x axis."),
+            new Key(
+                    "also",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Measures or promises that get a table and a chart, beside that of 'about'."));
+
+    /** A setting with its values, each as YAML. */
+    public record Varied(Place place, String path, List<Fields.Word> values) {}
+
+    /** Reads only this section, so it needs none of the user's protocols. */
+    public static SweepSection of(Source source) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        SweepSection section = read(
+                TreeParser.parseFile(
+                        source, "a scenario, with keys such as duration: and cluster:", problems),
+                problems);
+        if (section.isPresent()) {
+            problems.throwIfAny();
+        }
+        return section;
+    }
+
+    public static SweepSection read(Mapping root, Problems problems) {
+        Tree tree = root.value(KEY);
+        Fields fields = Objects.requireNonNullElse(
+                Fields.ofOptional(tree, "'sweep'", Key.names(DECLARED), problems),
+                Fields.none(problems));
+        List<Varied> vary = new ArrayList<>();
+        for (Entry entry : Fields.entries(
+                fields.find("vary"),
+                "'vary'",
+                "a map such as { cluster.nodes: [3, 5] }",
+                problems)) {
+            if (List.of("seed", "about", "name", "question", KEY)
+                    .contains(entry.key().split("\\.", -1)[0])) {
+                problems.add(
+                        entry.place(),
+                        "a sweep cannot vary " + Text.quoted(entry.key())
+                                + "; expected a setting such as cluster.nodes");
+            }
+            vary.add(new Varied(entry.place(), entry.key(), values(entry.value(), problems)));
+        }
+        List<Fields.Word> also = Fields.words(fields.find("also"), problems);
+        also.stream()
+                .filter(word -> Limits.measure(word.text()).isEmpty())
+                .forEach(word -> problems.checkName(
+                        word.place(),
+                        "measure or promise",
+                        word.text(),
+                        Stream.concat(
+                                        Measures.ALL.stream().map(Measure::name),
+                                        Checkers.all().stream().map(Checker::name))
+                                .toList()));
+        return new SweepSection(
+                tree == null ? null : tree.place(),
+                Tree.textOf(root.value("about")).strip(),
+                fields.optional("seeds", SweepSection::seeds),
+                vary,
+                also.stream().map(Fields.Word::text).toList());
+    }
+
+    public boolean isPresent() {
+        return place != null;
+    }
+
+    private static Span seeds(String text) throws Malformed {
+        if (text.matches("\\d+")) {
+            throw new Malformed(Text.quoted(text)
+                    + " is not a range of seeds; expected for example 1.." + text);
+        }
+        return Quantities.span(
+                text, Quantities.atLeast(0, "is negative; expected a seed from 0"), "seed");
+    }
+
+    private static List<Fields.Word> values(Tree tree, Problems problems) {
+        if (tree instanceof Tree.Items list) {
+            if (list.items().isEmpty()) {
+                problems.add(tree.place(), "the list is empty; expected values such as [3, 5, 7]");
+            }
+            return list.items().stream()
+                    .map(item -> new Fields.Word(item.place(), TreeWriter.flow(item)))
+                    .toList();
+        }
+        try {
+            List<String> values;
+            if (tree instanceof Mapping) {
+                values = range(Objects.requireNonNull(
+                        Fields.of(tree, "a range", Key.names(RANGE), problems)));
+            } else {
+                ValueRange range = ValueRange.read(Tree.textOf(tree));
+                values = range.points(range.usualPoints(), false);
+            }
+            return values.stream()
+                    .map(value -> new Fields.Word(tree.place(), value))
+                    .toList();
+        } catch (Malformed e) {
+            problems.add(tree.place(), e.text());
+            return List.of();
+        }
+    }
+
+    private static List<String> range(Fields fields) throws Malformed {
+        fields.need("from", "1ms");
+        fields.need("to", "100ms");
+        Amount from = fields.optional("from", Amount::read);
+        Amount to = fields.optional("to", Amount::read);
+        Amount step = fields.optional("step", Amount::read);
+        Long points = fields.optional(
+                "points",
+                text -> Quantities.whole(
+                        text,
+                        2,
+                        ValueRange.MOST,
+                        () -> text + " points; expected 2 to " + Digits.grouped(ValueRange.MOST)));
+        Tree scale = fields.find("scale");
+        boolean logarithmic = scale != null
+                && "log".equals(Fields.name(scale, "scale", SCALES, fields.problems()));
+        if (from == null || to == null) {
+            return List.of();
+        }
+        if (step != null && (points != null || logarithmic)) {
+            throw new Malformed(
+                    "a 'step' gives equal distances; expected neither 'points' nor 'scale: log' beside it");
+        }
+        ValueRange range = ValueRange.of(from, to);
+        return step != null
+                ? range.steps(step)
+                : range.points(
+                        points == null ? range.usualPoints() : points.intValue(), logarithmic);
+    }
+}

@@ -1,0 +1,221 @@
+package dev.anachron.search.sweep;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.Problem;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.experiment.SweepSection;
+import dev.anachron.load.experiment.ValueRange;
+import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Span;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.SweepFolder;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
+import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.search.parallel.ThisMachine;
+import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Summary;
+import dev.anachron.text.Place;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** A scenario's own sweep with the changes of the command line. Every combination has been loaded, so none fails later. */
+public final class Experiment {
+    private static final Span USUAL_SEEDS = new Span(1, 100);
+    private final SweepSection section;
+    private final Overrides options;
+    private final Grid grid;
+    private final Trials trials;
+
+    /** @param options a {@code --set} may have several values, and replaces those that the scenario has for its path */
+    public Experiment(Source source, Overrides options, RunLimits limits)
+            throws InvalidScenarioException {
+        this.section = SweepSection.of(source);
+        this.options = options;
+        Map<Place, Place> written = new HashMap<>();
+        this.grid = Grid.of(settings(source, written));
+        try {
+            this.trials = Trials.of(source, grid, options.variants(), limits);
+        } catch (InvalidScenarioException e) {
+            throw new InvalidScenarioException(e.problems().stream()
+                    .map(one ->
+                            new Problem(written.getOrDefault(one.place(), one.place()), one.text()))
+                    .toList());
+        }
+        checkClients();
+    }
+
+    /** The sweep as the scenario has it. */
+    public static Experiment of(Source source) throws InvalidScenarioException {
+        return new Experiment(
+                source,
+                Overrides.NONE,
+                new RunLimits(RunLimits.USUAL_EVENTS, SimTime.seconds(300)));
+    }
+
+    /** @param written receives the place in the file of each value, by its place as an option */
+    private List<List<String>> settings(Source source, Map<Place, Place> written)
+            throws InvalidScenarioException {
+        List<List<String>> settings = new ArrayList<>();
+        Map<String, Integer> own = new HashMap<>();
+        for (SweepSection.Varied one : section.vary()) {
+            own.put(one.path(), settings.size());
+            settings.add(one.values().stream()
+                    .map(value -> one.path() + "=" + value.text())
+                    .distinct()
+                    .toList());
+            one.values()
+                    .forEach(value -> written.put(
+                            Place.option("--set " + one.path() + "=" + value.text()),
+                            value.place()));
+        }
+        for (String set : options.sets()) {
+            Integer replaced = own.get(Grid.path(set).strip());
+            if (replaced == null) {
+                settings.add(values(set, source));
+            } else {
+                settings.set(replaced, values(set, source));
+            }
+        }
+        double combinations =
+                settings.stream().mapToDouble(List::size).reduce(1, (one, other) -> one * other);
+        if (combinations > Grid.MOST) {
+            throw invalid(
+                    options.sets().isEmpty()
+                            ? Objects.requireNonNull(section.place())
+                            : Place.option("--set"),
+                    "the values make " + Digits.grouped((long) combinations)
+                            + " combinations; expected at most " + Digits.grouped(Grid.MOST));
+        }
+        return settings;
+    }
+
+    /** {@code A..B} is a range of values, unless the setting takes it as one value. */
+    private List<String> values(String set, Source source) throws InvalidScenarioException {
+        Place place = Place.option("--set " + set);
+        if (!set.matches("[^=]+=\\d[^,]*\\.\\.\\d[^,]*") || !isRefused(place, source)) {
+            return Grid.values(set);
+        }
+        try {
+            ValueRange range = ValueRange.read(set.substring(set.indexOf('=') + 1));
+            return range.points(range.usualPoints(), false).stream()
+                    .map(value -> Grid.path(set) + "=" + value)
+                    .toList();
+        } catch (Malformed e) {
+            throw invalid(place, e.text());
+        }
+    }
+
+    private boolean isRefused(Place option, Source source) {
+        try {
+            ScenarioLoader.load(
+                    source,
+                    new Overrides(
+                            options.sets().stream()
+                                    .map(set -> Grid.values(set).get(0))
+                                    .toList(),
+                            null,
+                            options.variants()));
+            return false;
+        } catch (InvalidScenarioException e) {
+            return e.problems().stream().anyMatch(one -> one.place().equals(option));
+        }
+    }
+
+    private void checkClients() throws InvalidScenarioException {
+        List<String> known = trials.loaded().scenario().variants().stream()
+                .map(Scenario.Variant::setup)
+                .flatMap(setup -> Stream.concat(
+                        setup.measuring().groups().keySet().stream(),
+                        setup.clients().stream().map(one -> one.settings().id().name())))
+                .distinct()
+                .toList();
+        Problems problems = new Problems();
+        section.also().stream()
+                .map(SelectedMeasure::clientsOf)
+                .filter(name -> !name.isEmpty())
+                .forEach(name -> problems.checkName(
+                        Objects.requireNonNull(section.place()),
+                        "client, group or region with clients",
+                        name,
+                        known));
+        problems.throwIfAny();
+    }
+
+    private static InvalidScenarioException invalid(Place place, String text) {
+        return new InvalidScenarioException(List.of(new Problem(place, text)));
+    }
+
+    public Trials trials() {
+        return trials;
+    }
+
+    public SweepSection section() {
+        return section;
+    }
+
+    public Span seeds() {
+        return Objects.requireNonNullElse(section.seeds(), USUAL_SEEDS);
+    }
+
+    /** @param name the scenario as commands name it */
+    public Plan plan(String name, Span seeds, Design.Part part, StoppingRule enough)
+            throws InvalidScenarioException {
+        String command = Shell.command(
+                        "anachron sweep " + Shell.quoted(name) + " --seeds " + seeds.low() + ".."
+                                + seeds.high(),
+                        options.variants(),
+                        options.sets())
+                + enough.option();
+        Design design = new Design(
+                trials.loaded().scenario().name(),
+                Version.text(),
+                command,
+                seeds.low(),
+                seeds.high(),
+                part,
+                trials.cells(grid),
+                OwnProtocols.jars());
+        return new Plan(
+                design,
+                Topics.of(new Source(name, trials.loaded().resolvedYaml()), design),
+                trials,
+                (cell, seed) -> Shell.command(
+                        "anachron run " + Shell.quoted(name) + " --seed " + seed,
+                        List.of(cell.variant()),
+                        grid.sets(cell.sets())));
+    }
+
+    /** Runs it on this machine, with a temporary folder inside the given one. */
+    public Summary run(String name, Path scratch)
+            throws InvalidScenarioException, CannotWriteException, IOException,
+                    InterruptedException {
+        Plan plan = plan(name, seeds(), Design.Part.WHOLE, StoppingRule.NEVER);
+        try (var crew = new ThisMachine().crew(trials, null, null);
+                SweepFolder folder = SweepFolder.begin(
+                        Files.createTempDirectory(scratch, ".sweep"), plan.design(), false)) {
+            try {
+                Sweep sweep = new Sweep(plan, folder);
+                sweep.run(crew, StoppingRule.NEVER, (seeds, tallies) -> {});
+                return sweep.summary();
+            } finally {
+                folder.abandon();
+            }
+        }
+    }
+}

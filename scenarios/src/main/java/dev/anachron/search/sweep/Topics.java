@@ -1,0 +1,66 @@
+package dev.anachron.search.sweep;
+
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.experiment.Amount;
+import dev.anachron.load.experiment.SweepSection;
+import dev.anachron.load.yaml.Malformed;
+import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Factor;
+import dev.anachron.sweep.Topic;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Finds the topic of a sweep from its scenario and its cells, which a stored sweep has, too. */
+final class Topics {
+    private Topics() {}
+
+    static Topic of(Source scenario, Design design) throws InvalidScenarioException {
+        SweepSection section = SweepSection.of(scenario);
+        List<Factor> factors = IntStream.range(0, design.cells().get(0).sets().size())
+                .mapToObj(index -> factor(
+                        index,
+                        design.cells().stream()
+                                .map(cell -> cell.sets().get(index))
+                                .distinct()
+                                .toList()))
+                .toList();
+        return new Topic(
+                ScenarioLoader.heading(scenario).question(),
+                section.about(),
+                section.also(),
+                section.isPresent(),
+                factors);
+    }
+
+    /** A value such as {@code 150ms..300ms} counts as its lower end. */
+    private static Factor factor(int index, List<String> sets) {
+        String path = Grid.path(sets.get(0));
+        Factor names = new Factor(index, path, "", Map.of());
+        Map<String, Double> numbers = new LinkedHashMap<>();
+        SortedSet<String> units = new TreeSet<>();
+        for (String set : sets) {
+            try {
+                Amount amount =
+                        Amount.read(set.substring(path.length() + 1).split("\\.\\.", -1)[0]);
+                numbers.put(set, amount.number().doubleValue());
+                if (amount.number().signum() != 0) {
+                    units.add(amount.unit());
+                }
+            } catch (Malformed noNumber) {
+                return names;
+            }
+        }
+        if (units.size() != 1 || Set.copyOf(numbers.values()).size() < sets.size()) {
+            return names;
+        }
+        boolean ranges = sets.stream().anyMatch(set -> set.contains(".."));
+        return new Factor(index, path, units.first() + (ranges ? ", lower end" : ""), numbers);
+    }
+}

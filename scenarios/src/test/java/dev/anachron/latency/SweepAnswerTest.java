@@ -1,0 +1,144 @@
+package dev.anachron.latency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.anachron.cli.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+@Tag("slow")
+class SweepAnswerTest {
+    private static final String ONE_SERVER = """
+            name: e
+            duration: 1s
+            cluster: { protocol: gossip, nodes: 1, handler-time: 0ms }
+            network: { latency: 1ms }
+            clients: [ { name: c, workload: register, rate: 40/s, arrivals: open } ]
+            """;
+    private static final String DISTANCE = ONE_SERVER
+            + "about: latency.read.p50\nsweep: { seeds: 1..4, vary: { network.latency: [500us, 0.01s] } }\n";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            latency.read.p50  | network.latency: { from: 1ms, to: 16ms, points: 3, scale: log } | 0 | rose from 2 ms at network.latency=1ms to 32 ms at 16ms & 4ms 8 ms 8 to 8 kept linearizable
+            latency.read.p50  | clients.c.count: 1..3                        | 0 | stayed at 2 ms
+            latency.read.p99  | network.latency: [1ms, 20ms], clients.c.timeout: [30ms] | 3 | had no steady value at 20ms & no answer in 3 of 3 runs & of 500 needed
+            latency.read.mean | cluster.handler-time: [1ms, 10ms], clients.c.rate: [400/s] | 0 | met overload at 10ms
+            serializable      | cluster.nodes: [1]                           | 0 | No run measured the chance of breaking serializable
+            throughput        | clients.c.rat: [1/s, 2/s]                    | 2 | e.yaml:7:47: & did you mean 'rate'
+            throughput        | clients.c.rate: [1/s, 2]                     | 2 | e.yaml:7:53: '2' has no unit
+            throughput        | clients.c.rate: 9/s..2/s                     | 2 | is empty
+            throughput        | clients.c.rate: []                           | 2 | the list is empty
+            throughput        | network.loss: { from: 0%, to: 9%, scale: log } | 2 | cannot begin at 0%
+            throughput        | duration: { from: 1s, to: 2s, points: 200 }, network.latency: { from: 1ms, to: 200ms, step: 1ms } | 2 | 40,000 combinations; expected at most 10,000
+            """)
+    void itAnswersOrRefusesBeforeTheFirstRun(String about, String vary, int code, String said)
+            throws IOException {
+        SweepRun sweep = SweepRun.of(
+                folder,
+                ONE_SERVER + "about: " + about + "\nsweep: { seeds: 1..3, vary: { " + vary
+                        + " } }\n");
+        assertThat(sweep.said()).contains(said.split(" & "));
+        assertThat(sweep.ran().code()).isEqualTo(code);
+        assertThat(Files.exists(sweep.out())).isEqualTo(code != 2);
+    }
+
+    @Test
+    void theTableHasNumbersInOneUnitAndValuesArePaired() throws IOException {
+        SweepRun sweep = SweepRun.of(
+                folder, DISTANCE + "expect: { latency.read.p50: '< 5ms' }", "--seeds", "1..2");
+        assertThat(sweep.column("network.latency (ms)")).containsExactly(0.5, 0.5, 10, 10);
+        assertThat(sweep.summary()
+                        .at("/steps/0/measures/latency.read.p50/meanDifference")
+                        .asDouble())
+                .isEqualTo(19);
+        assertThat(sweep.said())
+                .contains("1 of 2 settings met their expectations: network.latency=500us.");
+    }
+
+    @Test
+    void anOptionReplacesTheValuesOfItsPathAndRunPointsToTheSweep() throws IOException {
+        assertThat(SweepRun.of(
+                                folder,
+                                DISTANCE,
+                                "--seeds",
+                                "1",
+                                "--set",
+                                "network.latency=1ms..5ms")
+                        .column("latency.read.p50 (ms)"))
+                .containsExactly(2, 4, 6, 8, 10);
+        assertThat(Ran.of("run", folder + "/e.yaml", "--no-report", "--out", folder + "/run")
+                        .out())
+                .contains("For the whole experiment: anachron sweep");
+    }
+
+    @Test
+    void untilEndsWhenTheNumberIsPrecise() throws IOException {
+        JsonNode summary = SweepRun.of(
+                        folder,
+                        ONE_SERVER + "about: throughput\nsweep: { seeds: 1..3 }",
+                        "--until",
+                        "5%")
+                .summary();
+        JsonNode throughput = summary.at("/cells/0/measures/throughput");
+        assertThat(throughput.path("plusMinus").asDouble()
+                        / throughput.path("mean").asDouble())
+                .isBetween(0.04, 0.05);
+    }
+
+    @Test
+    void equivalentVariantsShowNoDifference() throws IOException {
+        SweepRun sweep = SweepRun.of(
+                folder,
+                Files.readString(Path.of(Experiment.FOLDER + "paired-interval.yaml")),
+                "--seeds",
+                "4..6");
+        assertThat(sweep.summary()
+                        .at("/pairs/0/measures/latency.read.mean/plusMinus")
+                        .asDouble())
+                .isCloseTo(2.256, within(0.001));
+        assertThat(sweep.said()).contains("showed no clear difference");
+    }
+
+    @Test
+    void mergedPartsHaveTheChartsOfTheWhole() throws IOException {
+        Files.move(SweepRun.of(folder, DISTANCE, "--shard", "1/2").out(), folder.resolve("1"));
+        Files.move(SweepRun.of(folder, DISTANCE, "--shard", "2/2").out(), folder.resolve("2"));
+        assertThat(Ran.of("merge", folder + "/1", folder + "/2", "--out", folder + "/merged")
+                        .code())
+                .isZero();
+        Path whole = SweepRun.of(folder, DISTANCE).out();
+        for (String file : List.of(
+                "charts/curve.png",
+                "charts/curve.svg",
+                "charts/percentiles.svg",
+                "sweep.csv",
+                "report.html")) {
+            assertThat(folder.resolve("merged").resolve(file))
+                    .hasSameBinaryContentAs(whole.resolve(file));
+        }
+    }
+
+    @Test
+    void aSiteHasThePageOfAnExperiment() throws IOException {
+        Path file = Files.writeString(folder.resolve("e.yaml"), DISTANCE);
+        assertThat(Ran.of("site", file.toString(), "--out", folder + "/site").code())
+                .isZero();
+        assertThat(folder.resolve("site/index.html")).content().contains("experiments/e.html");
+        assertThat(folder.resolve("site/experiments/e.html"))
+                .content()
+                .contains("The median read latency rose", "--set network.latency=500us");
+    }
+}
