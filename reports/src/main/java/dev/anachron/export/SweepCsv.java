@@ -9,6 +9,7 @@ import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -6,6 +6,7 @@ import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

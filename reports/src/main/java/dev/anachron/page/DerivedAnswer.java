@@ -12,6 +12,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Setup;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

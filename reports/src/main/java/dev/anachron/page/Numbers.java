@@ -1,6 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.check.SelectedMeasure;
+
 import java.util.Map;
 
 /** The names of measures in words. */

@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.check.Checkers;
 import dev.anachron.check.SelectedMeasure;
+
 import java.util.List;
 import java.util.Map;
 

@@ -5,6 +5,7 @@ import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

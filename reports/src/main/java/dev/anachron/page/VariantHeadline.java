@@ -15,6 +15,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Report;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;

@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Expectation.Written;
+
 import java.util.List;
 
 /** The row of a variant in the comparison table, as texts. */

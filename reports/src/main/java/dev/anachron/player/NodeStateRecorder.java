@@ -10,6 +10,7 @@ import dev.anachron.trace.Clocks;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

@@ -23,6 +23,7 @@ import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -208,12 +209,12 @@ public final class LoadNotices {
         }
         return RequestAccount.of(run).stream()
                 .filter(one -> one.answered().size() >= RequestAccount.FEWEST
-                        && one.sent().answered().median().nanos() >= Deadline.nanos(run))
+                        && one.sent().answered().at(10).nanos() >= Deadline.nanos(run))
                 .findFirst()
                 .map(
                         one -> new Notice(
                                 "deadline",
-                                "a typical " + one.kind().noun()
+                                "nearly every " + one.kind().noun()
                                         + " misses the default deadline of "
                                         + SimTime.length(Deadline.nanos(run))
                                         + ", so it counts as an outage during faults; 'measure.deadline' sets another"));

@@ -7,6 +7,7 @@ import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.Throughput;
 import dev.anachron.check.measure.Utilisation;
 import dev.anachron.scenario.Setup;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -7,6 +7,7 @@ import dev.anachron.check.measure.AvailableShare;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.engine.Run.Gripped;
 import dev.anachron.history.Operation;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -12,6 +12,7 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Invoked;
+
 import java.io.IOException;
 import java.io.Writer;
 import java.util.HashMap;

@@ -6,6 +6,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Insight;
+
 import java.util.Iterator;
 import java.util.stream.Stream;
 

@@ -1,6 +1,8 @@
 package dev.anachron.sweep;
 
+import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,7 +64,13 @@ public record AnswerTable(List<String> headings, List<Row> rows) {
                         .toList());
     }
 
+    /** If requests failed, a percentile has the name under which the files count them, too. */
     private static String heading(Curve curve) {
-        return (curve.quantity().isChance() ? "broke " : "") + curve.quantity().name();
+        Measure measure = curve.quantity().measure();
+        return measure == null
+                ? "broke " + curve.quantity().name()
+                : curve.estimates().stream().anyMatch(one -> Remarks.failed(one.tally()) > 0)
+                        ? measure.name()
+                        : curve.quantity().name();
     }
 }

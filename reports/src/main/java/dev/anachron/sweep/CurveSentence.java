@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.base.Enumerations;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,6 +12,10 @@ import java.util.function.Function;
 /** The finding of a curve in one sentence. It calls a number higher or lower only if the intervals show that. */
 public final class CurveSentence {
     private static final int LINES_AT_MOST = 3;
+
+    /** A line has levelled off within this share of its whole change. */
+    private static final double LEVEL = 0.03;
+
     private static final Comparator<Estimate> BY_MEAN = Comparator.comparingDouble(Estimate::mean);
 
     private CurveSentence() {}
@@ -119,8 +124,9 @@ public final class CurveSentence {
         boolean atEnd =
                 others.size() > 1 && others.equals(line.subList(steady.size(), line.size()));
         String where = atEnd
-                ? "from " + axis.value(others.get(0).cell()) + " on"
-                : "at "
+                ? "from " + (steady.isEmpty() ? path : "")
+                        + axis.value(others.get(0).cell()) + " on"
+                : "at " + (steady.isEmpty() ? path : "")
                         + Enumerations.first(
                                 LINES_AT_MOST,
                                 others.stream()
@@ -128,7 +134,11 @@ public final class CurveSentence {
                                         .toList());
         String state = others.stream().allMatch(one -> one.tally().overloaded() > 0)
                 ? "met overload "
-                : "had no steady value ";
+                : others.stream().anyMatch(one -> one.tally().overloaded() > 0)
+                        ? "had no steady value "
+                        : line.get(0).quantity().latency().isPresent()
+                                ? "lay among unanswered requests "
+                                : "was longer than a run ";
         return (steady.isEmpty() ? "" : course(steady, axis, path, among) + ", and ")
                 + state
                 + where;
@@ -151,8 +161,16 @@ public final class CurveSentence {
             return "rose from " + at.apply(first) + " to " + at.apply(most) + ", and fell to "
                     + at.apply(last);
         } else if (first.isBelow(last, among) || last.isBelow(first, among)) {
+            int end = line.size() - 1;
+            while (Math.abs(line.get(end - 1).mean() - last.mean())
+                            < LEVEL * Math.abs(first.mean() - last.mean())
+                    && !line.get(end - 1).isBelow(last, 1)
+                    && !last.isBelow(line.get(end - 1), 1)) {
+                end--;
+            }
             return (first.mean() < last.mean() ? "rose" : "fell") + " from " + at.apply(first)
-                    + " to " + at.apply(last);
+                    + " to " + at.apply(line.get(end))
+                    + (end < line.size() - 1 ? ", with no clear change after that" : "");
         } else if (least.isBelow(most, picked)) {
             return "varied between " + at.apply(least) + " and " + at.apply(most);
         }
@@ -161,7 +179,7 @@ public final class CurveSentence {
                         && one.quantity().text(one.high()).equals(first.text()))) {
             return "stayed at " + first.text();
         }
-        return "showed no clear change from " + path + axis.value(first.cell()) + " to "
-                + axis.value(last.cell()) + " (" + span(line) + ")";
+        return "was " + at.apply(first) + " and " + at.apply(last)
+                + ", which these seeds cannot tell apart";
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.check.measure.Waits;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.base.Counts;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -16,6 +17,7 @@ public final class Estimate {
     private final Moments finite = new Moments();
     private final Share broken;
     private final long endless;
+    private final boolean signed;
     private final String typical;
 
     /** @param replays the commands of the first runs */
@@ -25,6 +27,7 @@ public final class Estimate {
         this.values = values;
         DoubleStream.of(values).filter(Double::isFinite).forEach(finite::add);
         this.endless = DoubleStream.of(values).filter(Double::isInfinite).count();
+        this.signed = DoubleStream.of(values).anyMatch(one -> one < 0);
         this.broken =
                 new Share(DoubleStream.of(values).filter(one -> one > 0).count(), finite.count());
         List<Integer> order = IntStream.range(0, replays.size())
@@ -69,8 +72,7 @@ public final class Estimate {
                 ? mean()
                 : quantity.isChance()
                         ? 100 * broken.low()
-                        : Math.max(
-                                mean() < 0 ? Double.NEGATIVE_INFINITY : 0, mean() - finite.half());
+                        : Math.max(signed ? Double.NEGATIVE_INFINITY : 0, mean() - finite.half());
     }
 
     public double high() {

@@ -2,6 +2,7 @@ package dev.anachron.sweep;
 
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.requests.Quantiles;
+
 import java.io.Serializable;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.sweep.RunLine.Ran;
+
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.SortedMap;
@@ -44,8 +45,7 @@ public final class Paired {
         }
     }
 
-    private static Paired of(
-            Cell base, Iterator<RunLine> runs, Cell other, Iterator<RunLine> others) {
+    static Paired of(Cell base, Iterator<RunLine> runs, Cell other, Iterator<RunLine> others) {
         Paired paired = new Paired(base, other);
         while (runs.hasNext() && others.hasNext()) {
             RunLine one = runs.next();

@@ -8,6 +8,7 @@ import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.txn.Isolation;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /** What a reader must know beside the number of a cell: its promises, and what the number leaves out. */
 public final class Remarks {
     private static final double NOTABLY_SKIPPED = 0.1;
-    private static final double NOTABLY_FAILED = 0.001;
+    static final double NOTABLY_FAILED = 0.001;
     private static final List<LevelMap> MAPS = List.of(Lattice.MAP, Isolation.MAP);
 
     private Remarks() {}
@@ -44,16 +45,31 @@ public final class Remarks {
         add(
                 "broke ",
                 strongest(tally.violated().keySet()).stream()
-                        .map(one -> one + inRuns(tally.violated(one).count(), tally))
+                        .map(one -> one
+                                + inRuns(tally.violated(one).count(), tally)
+                                + weaker(one, tally))
                         .toList(),
                 names + 1,
                 parts);
-        add("undecided: ", strongest(tally.undecided().keySet()), names, parts);
+        add(
+                "undecided: ",
+                strongest(tally.undecided().keySet().stream()
+                        .filter(one -> !tally.violated().containsKey(one))
+                        .toList()),
+                names,
+                parts);
         List<String> models = tally.held().stream()
                 .filter(one -> MAPS.stream().anyMatch(map -> map.has(one)))
                 .toList();
         add("kept ", models.isEmpty() ? tally.held() : strongest(models), names, parts);
         return parts.isEmpty() ? "no promise tested" : String.join("; ", parts);
+    }
+
+    private static String weaker(String promise, Tally tally) {
+        long count = tally.violated().keySet().stream()
+                .filter(one -> implies(promise, one))
+                .count();
+        return count == 0 ? "" : " (and " + count + " weaker)";
     }
 
     private static void add(String verb, List<String> names, int most, List<String> parts) {
@@ -76,7 +92,8 @@ public final class Remarks {
             caveats.add("measured" + inRuns(estimate.measured(), tally));
         }
         if (tally.vacuous().count() > 0) {
-            caveats.add("no real test" + inRuns(tally.vacuous().count(), tally));
+            caveats.add(
+                    "a fault or the load had no effect" + inRuns(tally.vacuous().count(), tally));
         }
         if (estimate.quantity().latency().isPresent()
                 || estimate.quantity().name().startsWith("throughput")) {
@@ -122,7 +139,7 @@ public final class Remarks {
         return clauses.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", clauses));
     }
 
-    private static double failed(Tally tally) {
+    static double failed(Tally tally) {
         double failed = Stream.of("refused", "timed-out", "abandoned")
                 .mapToDouble(one -> tally.mean("requests." + one))
                 .sum();

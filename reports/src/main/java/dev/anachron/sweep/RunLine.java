@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.base.Digits;
+
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Collections;

@@ -1,6 +1,8 @@
 package dev.anachron.sweep;
 
+import dev.anachron.check.Measure;
 import dev.anachron.report.SearchOutcome;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -73,6 +75,30 @@ public record Summary(
 
     /** The sentence that names the cells whose runs met their expectations; empty if there is no choice. */
     public Optional<String> winners() {
+        return meeting()
+                .map(text -> text + survivors().map(note -> " " + note).orElse(""))
+                .or(this::survivors);
+    }
+
+    /** An expectation on answered requests can be met by a store that hardly answers. */
+    private Optional<String> survivors() {
+        for (Tally tally : tallies) {
+            for (Tally.Came came : tally.expectations()) {
+                String name = came.expected().written().subject();
+                Measure complete = Quantity.of(name).measure();
+                if (complete != null
+                        && !complete.name().equals(name)
+                        && came.outcome() == SearchOutcome.MET
+                        && Remarks.failed(tally) >= Remarks.NOTABLY_FAILED) {
+                    return Optional.of("But requests failed, which the expectation on " + name
+                            + " leaves out; " + complete.name() + " counts them.");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> meeting() {
         List<Tally> judged = tallies.stream()
                 .filter(one -> !one.cell().expectations().isEmpty())
                 .toList();
@@ -124,6 +150,17 @@ public record Summary(
      * counts as unmet.
      */
     public SearchOutcome outcome() {
-        return tallies.stream().map(Tally::outcome).reduce(SearchOutcome.MET, SearchOutcome::and);
+        return tallies.stream()
+                .filter(one -> !isControl(one))
+                .map(Tally::outcome)
+                .reduce(SearchOutcome.MET, SearchOutcome::and);
+    }
+
+    /** A planned curve may have a point at which nothing happens, such as a loss of 0 %. */
+    public boolean isControl(Tally tally) {
+        return topic().planned()
+                && tally.expectations().isEmpty()
+                && tally.vacuous().count() == tally.runs()
+                && tallies.stream().anyMatch(other -> other.vacuous().count() < other.runs());
     }
 }

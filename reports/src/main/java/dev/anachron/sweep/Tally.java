@@ -6,6 +6,7 @@ import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -38,7 +39,7 @@ public final class Tally {
     /** The runs that broke nothing and left a promise undecided, if the cell names none that matters. */
     private long inconclusive;
 
-    /** A hash over all traces in order. It is equal in two cells only if their runs were equal. */
+    /** A hash over all traces and measures in order. It is equal in two cells only if their runs were equal. */
     private long traces;
 
     /**
@@ -87,7 +88,7 @@ public final class Tally {
             held.addAll(ran.held());
             ran.latencies().forEach((kind, one) -> latencies.merge(kind, one, Latencies::plus));
             overloaded += ran.measures().getOrDefault("queue-growth", 0.0) > 0 ? 1 : 0;
-            traces = 31 * traces + ran.traceHash().hashCode();
+            traces = 31 * traces + ran.traceHash().hashCode() + ran.measures().hashCode();
             ran.violated().forEach(name -> named(violated, name).add(run));
             ran.undecided().forEach(name -> named(undecided, name).add(run));
             ran.measures()

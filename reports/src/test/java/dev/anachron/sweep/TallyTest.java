@@ -37,7 +37,16 @@ class TallyTest {
     private static Ran ran(List<String> violated, double latency, Unmet... unmet) {
         SortedMap<String, Double> measures = new TreeMap<>();
         measures.put("latency.read.p99", latency);
-        return new Ran("hash", 10, false, violated, List.of(), measures, List.of(unmet));
+        return new Ran(
+                "hash",
+                10,
+                false,
+                violated,
+                List.of(),
+                measures,
+                List.of(unmet),
+                List.of(),
+                new TreeMap<>());
     }
 
     @Test

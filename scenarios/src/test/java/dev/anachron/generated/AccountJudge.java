@@ -10,6 +10,7 @@ import dev.anachron.client.ClientSettings;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

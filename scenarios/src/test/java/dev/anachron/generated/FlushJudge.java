@@ -2,6 +2,7 @@ package dev.anachron.generated;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.BitSet;
 
 /** No message of a handler leaves its node before the handler's saves are flushed. */

@@ -10,6 +10,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario.Variant;
+
 import java.util.Arrays;
 import java.util.List;
 

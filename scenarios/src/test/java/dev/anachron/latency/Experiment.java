@@ -10,6 +10,7 @@ import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.report.Limits;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceStore;
+
 import java.util.List;
 import java.util.stream.LongStream;
 

@@ -136,4 +136,22 @@ class LatencyCasesTest {
         assertThat(Experiment.of("busy-quorum", "base", "duration=1s").measure("double-claims"))
                 .isNaN();
     }
+
+    @Test
+    void aNarrowLinkIsOverloadedButADeadNodeIsNot() throws Exception {
+        String yaml = """
+                duration: 20s
+                cluster: { protocol: gossip, nodes: 1 }
+                clients: [ { name: c, workload: register, rate: 200/s, arrivals: open, retry: 30s, timeout: 30s } ]
+                """;
+        Experiment.Numbers narrow = Experiment.ofText(
+                        yaml + "faults: [{ at: 0s, bandwidth: { rate: 5KB/s } }]")
+                .run(1);
+        assertThat(narrow.of("queue-growth"))
+                .isPositive()
+                .isCloseTo(200 - narrow.of("throughput"), within(25.0));
+        assertThat(Experiment.ofText(yaml + "faults: [{ at: 1s, crash: n1 }]")
+                        .measure("queue-growth"))
+                .isZero();
+    }
 }

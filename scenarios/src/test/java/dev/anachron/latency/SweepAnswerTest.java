@@ -34,7 +34,7 @@ class SweepAnswerTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             latency.read.p50  | network.latency: { from: 1ms, to: 16ms, points: 3, scale: log } | 0 | rose from 2 ms at network.latency=1ms to 32 ms at 16ms & 4ms 8 ms 8 to 8 kept linearizable
             latency.read.p50  | clients.c.count: 1..3                        | 0 | stayed at 2 ms
-            latency.read.p99  | network.latency: [1ms, 20ms], clients.c.timeout: [30ms] | 3 | had no steady value at 20ms & no answer in 3 of 3 runs & of 500 needed
+            latency.read.p99  | network.latency: [1ms, 20ms], clients.c.timeout: [30ms] | 0 | lay among unanswered requests at 20ms & no answer in 3 of 3 runs & of 500 needed
             latency.read.mean | cluster.handler-time: [1ms, 10ms], clients.c.rate: [400/s] | 0 | met overload at 10ms
             serializable      | cluster.nodes: [1]                           | 0 | No run measured the chance of breaking serializable
             throughput        | clients.c.rat: [1/s, 2/s]                    | 2 | e.yaml:7:47: & did you mean 'rate'
@@ -140,5 +140,15 @@ class SweepAnswerTest {
         assertThat(folder.resolve("site/experiments/e.html"))
                 .content()
                 .contains("The median read latency rose", "--set network.latency=500us");
+    }
+
+    @Test
+    void anExpectationThatLeavesOutFailedRequestsSaysSo() throws IOException {
+        assertThat(SweepRun.of(
+                                folder,
+                                DISTANCE
+                                        + "faults: [{ at: 300ms, crash: n1 }]\nexpect: { latency.read.p50: '< 1s' }")
+                        .said())
+                .contains("latency.read.sent.p50 counts them");
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.ShownLatency;
+
 import java.util.Optional;
 
 /** The value of a measure as a clause: {@code 3 reads returned an old value}. */

@@ -41,6 +41,7 @@ import dev.anachron.check.measure.Versions;
 import dev.anachron.check.measure.WakeUps;
 import dev.anachron.check.measure.WithinVersions;
 import dev.anachron.check.measure.WokenAtOnce;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Response;
+
 import org.jspecify.annotations.Nullable;
 
 /** Records the operations of clients; the engine adds the true time. */

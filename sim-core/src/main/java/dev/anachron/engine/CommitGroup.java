@@ -3,6 +3,7 @@ package dev.anachron.engine;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

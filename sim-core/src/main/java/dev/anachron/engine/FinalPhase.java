@@ -9,6 +9,7 @@ import dev.anachron.client.Client;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

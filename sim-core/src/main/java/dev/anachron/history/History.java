@@ -3,6 +3,7 @@ package dev.anachron.history;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Series;
 import dev.anachron.base.SimTime;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Message;
+
 import java.util.Map;
 
 /** One direction between two parties, with its own random stream. */

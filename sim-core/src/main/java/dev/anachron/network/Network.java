@@ -2,6 +2,7 @@ package dev.anachron.network;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -5,6 +5,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

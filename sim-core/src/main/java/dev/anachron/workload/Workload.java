@@ -8,6 +8,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+
 import java.util.List;
 
 /**

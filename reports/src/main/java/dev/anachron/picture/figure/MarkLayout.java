@@ -12,6 +12,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
+
 import java.util.ArrayList;
 import java.util.List;
 

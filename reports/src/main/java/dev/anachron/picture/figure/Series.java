@@ -2,6 +2,7 @@ package dev.anachron.picture.figure;
 
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+
 import java.util.List;
 import java.util.stream.Stream;
 

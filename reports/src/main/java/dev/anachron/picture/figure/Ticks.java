@@ -1,6 +1,7 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -14,6 +14,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

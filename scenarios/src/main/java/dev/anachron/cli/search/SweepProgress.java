@@ -10,6 +10,7 @@ import dev.anachron.sweep.CurveSentence;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

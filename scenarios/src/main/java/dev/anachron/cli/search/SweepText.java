@@ -12,6 +12,7 @@ import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
 import dev.anachron.sweep.Tally.Seeds;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,10 +60,7 @@ final class SweepText {
                         + ": " + page.runs() + " runs, Anachron " + page.version());
         terminal.out().println();
         Layout.wrapping(terminal).line(page.answer());
-        summary.winners()
-                .filter(text -> !summary.topic().factors().isEmpty()
-                        || summary.outcome() != SearchOutcome.MET)
-                .ifPresent(Layout.wrapping(terminal)::line);
+        summary.winners().ifPresent(Layout.wrapping(terminal)::line);
         boolean aboutChance = summary.curves().answer().quantity().isChance();
         List<Curve> asked = summary.curves().asked();
         if (!aboutChance || summary.topic().planned()) {
@@ -175,7 +173,7 @@ final class SweepText {
                 : terminal.doubtful("undecided");
         terminal.out()
                 .println("  " + padded(tally) + "  " + came.expected().text() + ", with " + sense
-                        + ": " + sign + " (" + came.met() + " of " + came.runs() + ")");
+                        + ": " + sign + " (met by " + came.met() + " of " + came.runs() + ")");
         if (came.unmet().count() > 0) {
             otherwise(came.unmet());
         }
@@ -194,7 +192,7 @@ final class SweepText {
 
     private void failures() {
         for (Tally tally : summary.tallies()) {
-            if (tally.outcome() == SearchOutcome.UNDECIDED) {
+            if (tally.outcome() == SearchOutcome.UNDECIDED && !summary.isControl(tally)) {
                 tally.doubts()
                         .forEach(doubt -> terminal.out()
                                 .println("  " + padded(tally) + "  "

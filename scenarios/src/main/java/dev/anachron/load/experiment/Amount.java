@@ -4,6 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
+
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

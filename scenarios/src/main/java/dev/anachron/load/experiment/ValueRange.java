@@ -3,6 +3,7 @@ package dev.anachron.load.experiment;
 import dev.anachron.base.Digits;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Text;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.LinkedHashSet;

@@ -15,6 +15,7 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Place;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
+
 import java.util.List;
 import java.util.Locale;
 

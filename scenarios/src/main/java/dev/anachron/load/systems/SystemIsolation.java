@@ -8,6 +8,7 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.spi.GroupCommit;
 import dev.anachron.text.Place;
+
 import java.util.List;
 
 /**

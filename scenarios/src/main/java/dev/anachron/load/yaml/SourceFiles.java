@@ -3,6 +3,7 @@ package dev.anachron.load.yaml;
 import dev.anachron.load.Source;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
+
 import java.util.List;
 
 /** Reads files that may name others beside them. */

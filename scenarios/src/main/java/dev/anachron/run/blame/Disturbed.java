@@ -7,6 +7,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
 import dev.anachron.scenario.Setup.Cluster;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;

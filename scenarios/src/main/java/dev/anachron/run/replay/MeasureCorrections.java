@@ -4,6 +4,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;
 import dev.anachron.run.Judgement;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

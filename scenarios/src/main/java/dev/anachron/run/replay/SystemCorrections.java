@@ -7,6 +7,7 @@ import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

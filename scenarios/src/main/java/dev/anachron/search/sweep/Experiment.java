@@ -24,6 +24,7 @@ import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Summary;
 import dev.anachron.text.Place;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.Topic;
+
 import java.util.ArrayList;
 import java.util.List;
 

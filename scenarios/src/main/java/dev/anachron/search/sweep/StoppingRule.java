@@ -7,6 +7,7 @@ import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Topic;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -13,6 +13,7 @@ import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Topic;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -20,6 +20,7 @@ import dev.anachron.result.WholeFile;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

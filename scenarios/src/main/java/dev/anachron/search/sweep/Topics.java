@@ -9,6 +9,7 @@ import dev.anachron.load.yaml.Malformed;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Topic;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -38,6 +38,7 @@ import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.trace.InsightEvents;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -368,7 +368,7 @@ class SweepTest {
         Ran ran = sweep("unmet", "--junit", junit.toString());
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
         assertThat(ran.out())
-                .contains("linearizable: violated, with every seed: NOT MET (0 of 12)")
+                .contains("linearizable: violated, with every seed: NOT MET (met by 0 of 12)")
                 .contains("not with seed 1 2 3 4 5 6 7 8 …; see anachron run");
         assertThat(Files.readString(junit))
                 .contains("name=\"linearizable: violated, with every seed\"")

@@ -9,6 +9,7 @@ import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.SeenInOrder;
 import dev.anachron.check.sequential.Sequential;
 import dev.anachron.history.Operation;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.SimTime;
+
 import java.util.stream.LongStream;
 
 /**

@@ -9,6 +9,7 @@ import dev.anachron.check.Dossier.Question;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

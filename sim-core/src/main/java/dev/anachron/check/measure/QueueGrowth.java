@@ -1,19 +1,23 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
 import dev.anachron.trace.LoadCounts;
 
-/** How fast the nodes' queues kept growing. An overloaded cluster has no latency of its own: it depends on the run's length. */
+/** How fast queues kept growing. An overloaded cluster has no latency of its own: it depends on the run's length. */
 public final class QueueGrowth extends AbstractMeasure {
     /** A stable queue, even at a load of 0.95, rarely gains this many messages. */
     private static final int LEAST_GAIN = 50;
 
+    private static final int LEAST_REQUESTS = 10;
+
     public QueueGrowth() {
         super(
                 "queue-growth",
-                "By how many messages per second the nodes' queues grew, if they kept growing through the second half of the load; otherwise 0.");
+                "By how many messages per second the queues of nodes or links grew, if they kept growing through the second half of the load; otherwise 0.");
     }
 
     @Override
@@ -37,7 +41,34 @@ public final class QueueGrowth extends AbstractMeasure {
                 && queued(load, last - 1) > queued(load, first);
         return load.nodes().isEmpty()
                 ? Double.NaN
-                : grows ? 2.0 * gain * SimTime.SECOND / load.loaded().nanos() : 0;
+                : grows ? 2.0 * gain * SimTime.SECOND / load.loaded().nanos() : elsewhere(run);
+    }
+
+    /** A queue on a link shows in the requests: more and more are under way, and answers keep coming, each later than the last. */
+    private static double elsewhere(Dossier run) {
+        Interval loaded = run.load().loaded();
+        long quarterNanos = loaded.nanos() / 4;
+        long gain = 0;
+        long[] quickestNanos = {SimTime.NEVER, SimTime.NEVER, SimTime.NEVER};
+        for (Operation one : run.history().operations()) {
+            Interval wait = new Interval(one.invokedNanos(), one.returnedNanos());
+            gain += (wait.contains(loaded.toNanos()) ? 1 : 0)
+                    - (wait.contains(loaded.toNanos() - 2 * quarterNanos) ? 1 : 0);
+            long fromEnd = quarterNanos == 0 || !one.ok() || !loaded.contains(one.returnedNanos())
+                    ? quickestNanos.length
+                    : (loaded.toNanos() - one.returnedNanos()) / quarterNanos;
+            if (fromEnd < quickestNanos.length) {
+                quickestNanos[(int) fromEnd] =
+                        Math.min(quickestNanos[(int) fromEnd], one.latencyNanos());
+            }
+        }
+        long leastStepNanos =
+                Math.min(quickestNanos[0] - quickestNanos[1], quickestNanos[1] - quickestNanos[2]);
+        return gain >= LEAST_REQUESTS
+                        && quickestNanos[0] != SimTime.NEVER
+                        && leastStepNanos > quarterNanos / 20
+                ? 2.0 * gain * SimTime.SECOND / loaded.nanos()
+                : 0;
     }
 
     private static long queued(LoadCounts load, int slice) {

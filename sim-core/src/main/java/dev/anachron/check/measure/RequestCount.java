@@ -5,6 +5,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.requests.RequestAccount;
+
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;

@@ -8,6 +8,7 @@ import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
+
 import java.util.Optional;
 
 /** A latency as readers get it. A percentile "of reads" counts those without an answer, whichever measure was named. */

@@ -5,6 +5,7 @@ import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+
 import java.util.List;
 
 /** The share of {@linkplain StaleReads stale reads}. */

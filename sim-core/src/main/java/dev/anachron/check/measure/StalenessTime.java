@@ -7,6 +7,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+
 import java.util.List;
 
 /**

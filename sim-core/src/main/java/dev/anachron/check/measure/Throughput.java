@@ -6,6 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+
 import java.util.function.Predicate;
 
 /** Answers per second. They count when they come, so a queue that drains later cannot raise the number. */

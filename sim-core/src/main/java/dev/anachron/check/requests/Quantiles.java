@@ -2,6 +2,7 @@ package dev.anachron.check.requests;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -11,6 +11,7 @@ import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.trace.LoadCounts;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.LoadCounts;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,6 +12,7 @@ import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

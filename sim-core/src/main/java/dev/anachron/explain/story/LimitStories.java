@@ -32,6 +32,7 @@ import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

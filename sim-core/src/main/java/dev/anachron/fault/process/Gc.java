@@ -27,7 +27,7 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
 
     public static final FaultKind KIND = new FaultKind(
             "gc",
-            "Freezes processes again and again, as garbage collections do.",
+            "Freezes nodes again and again, as garbage collections do. Clients take only 'pause'.",
             FaultKind.Shape.ON_TARGETS,
             List.of(
                     Setting.latency(

@@ -15,6 +15,7 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
+
 import java.util.List;
 
 /** Paxos as scenarios name it. */

@@ -14,6 +14,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
+
 import java.util.List;
 
 /** PBFT, with its settings in scenarios. */

@@ -22,6 +22,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

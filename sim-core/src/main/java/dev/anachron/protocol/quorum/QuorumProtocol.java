@@ -16,6 +16,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
+
 import java.util.List;
 
 /** A store without a leader, with N, R and W. */

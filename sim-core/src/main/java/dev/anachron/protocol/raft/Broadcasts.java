@@ -7,6 +7,7 @@ import dev.anachron.protocol.raft.RaftMessage.AppendReply;
 import dev.anachron.protocol.raft.RaftMessage.InstallSnapshot;
 import dev.anachron.protocol.raft.RaftTimer.Heartbeat;
 import dev.anachron.spi.Outbox;
+
 import java.util.List;
 
 /**

@@ -9,6 +9,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.internal.RuleLog;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -33,6 +33,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+
 import org.jspecify.annotations.Nullable;
 
 /**

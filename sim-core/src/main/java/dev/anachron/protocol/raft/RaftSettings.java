@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
+
 import java.util.List;
 import java.util.Set;
 

@@ -6,6 +6,7 @@ import dev.anachron.protocol.raft.RaftMessage.TimeoutNow;
 import dev.anachron.protocol.raft.RaftTimer.GiveUpTransfer;
 import dev.anachron.spi.Administer.TransferLeadership;
 import dev.anachron.spi.Outbox;
+
 import org.jspecify.annotations.Nullable;
 
 /** Leadership transfer (dissertation, section 3.10). */

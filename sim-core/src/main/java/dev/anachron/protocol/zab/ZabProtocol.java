@@ -19,6 +19,7 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
+
 import java.util.List;
 
 /** ZAB, with its settings in scenarios. */

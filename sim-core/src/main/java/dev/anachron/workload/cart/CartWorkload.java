@@ -9,6 +9,7 @@ import dev.anachron.spi.Settings;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

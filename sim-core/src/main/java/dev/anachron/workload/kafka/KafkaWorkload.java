@@ -14,6 +14,7 @@ import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.register.RegisterWorkload;
+
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;

@@ -11,6 +11,7 @@ import dev.anachron.workload.Answer;
 import dev.anachron.workload.Step;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
+
 import java.util.List;
 
 /**

@@ -11,6 +11,7 @@ import dev.anachron.workload.Step;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.register.RegisterWorkload;
+
 import java.util.List;
 
 /**

@@ -7,6 +7,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
+
 import java.util.ArrayList;
 import java.util.List;
 

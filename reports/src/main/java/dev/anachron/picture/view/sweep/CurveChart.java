@@ -11,6 +11,7 @@ import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Quantity;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -5,6 +5,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Quantity;
+
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -60,11 +61,17 @@ final class SweepAxes {
                     100);
         }
         // Results without a number are marked at the upper edge.
-        return of(
-                quantity.words(),
-                quantity.unit(),
-                means,
-                most * (means.getCount() < estimates.size() ? 1.25 : 1));
+        double top = most * (means.getCount() < estimates.size() ? 1.25 : 1);
+        boolean crowded = 2
+                        * estimates.stream()
+                                .filter(one -> one.mean() < means.getMax() / 10)
+                                .count()
+                >= means.getCount();
+        double bottom = Math.min(
+                0, finite(estimates.stream().mapToDouble(Estimate::low)).getMin());
+        return crowded && bottom == 0
+                ? of(quantity.words(), quantity.unit(), means, top)
+                : around(quantity.words(), quantity.unit(), false, bottom, top > 0 ? top : 1);
     }
 
     static Axis.Numbers of(String label, String unit, DoubleSummaryStatistics values, double most) {
@@ -89,7 +96,12 @@ final class SweepAxes {
         String named = unit.equals("/s") ? "per second" : unit;
         if (logarithmic) {
             double room = StrictMath.pow(most / least, MARGIN);
-            return new Axis.Numbers(label, named, Scale.LOG, least / room, most * room);
+            return new Axis.Numbers(
+                    label,
+                    (named.isEmpty() ? "" : named + ", ") + "log scale",
+                    Scale.LOG,
+                    least / room,
+                    most * room);
         }
         double room = MARGIN * (most - least);
         return new Axis.Numbers(label, named, Scale.LINEAR, least - room / 2, most + room);

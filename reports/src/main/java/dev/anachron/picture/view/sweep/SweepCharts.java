@@ -10,6 +10,7 @@ import dev.anachron.sweep.Curves;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
+
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,11 +157,11 @@ public final class SweepCharts {
             BiFunction<Figure.Heading, Map<String, List<Estimate>>, Figure> chart) {
         int most = summary.topic().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
         int parts = (lines.size() + most - 1) / most;
-        long size = (lines.size() + parts - 1) / parts;
+        int size = (lines.size() + parts - 1) / parts;
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
             Map<String, List<Estimate>> some = new LinkedHashMap<>();
             lines.entrySet().stream()
-                    .skip(part * size)
+                    .skip((long) part * size)
                     .limit(size)
                     .forEach(line -> some.put(line.getKey(), line.getValue()));
             String below = parts == 1 ? subtitle : "Part " + (part + 1) + " of " + parts;

@@ -4,8 +4,10 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Remarks;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -30,9 +32,18 @@ final class SweepMarks {
         boolean overloaded = estimate.tally().overloaded() > 0;
         Shape shape = overloaded
                 ? Shape.TRIANGLE
-                : Double.isInfinite(estimate.mean()) ? Shape.CROSS : Shape.CIRCLE;
+                : Double.isInfinite(estimate.mean())
+                        ? Shape.CROSS
+                        : estimate.tally().expectations().stream()
+                                        .anyMatch(one -> one.outcome() == SearchOutcome.NOT_MET)
+                                ? Shape.SQUARE
+                                : Shape.CIRCLE;
         if (shape != Shape.CIRCLE) {
-            legend.put(shape, overloaded ? "overloaded" : estimate.text());
+            legend.put(
+                    shape,
+                    overloaded
+                            ? "overloaded"
+                            : shape == Shape.SQUARE ? "missed an expectation" : estimate.text());
         }
         points.add(new Series.Points(
                 "",

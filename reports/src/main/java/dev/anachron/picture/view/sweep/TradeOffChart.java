@@ -7,6 +7,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

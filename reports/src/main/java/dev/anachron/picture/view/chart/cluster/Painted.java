@@ -17,6 +17,7 @@ import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -9,6 +9,7 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -18,6 +18,7 @@ import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -15,6 +15,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -6,6 +6,7 @@ import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;

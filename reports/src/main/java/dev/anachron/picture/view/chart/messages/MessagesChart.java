@@ -23,6 +23,7 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -17,6 +17,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -14,6 +14,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.WaitingRequests;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -15,6 +15,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -16,6 +16,7 @@ import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
