@@ -109,7 +109,7 @@ public final class Remarks {
     }
 
     /** What could flatter the latencies of a curve, as a clause; overload is told by itself. */
-    static Optional<String> reservation(Curve curve) {
+    public static Optional<String> reservation(Curve curve) {
         List<Tally> steady = curve.estimates().stream()
                 .map(Estimate::tally)
                 .filter(one -> one.overloaded() == 0)

@@ -56,7 +56,7 @@ class LatencyCasesTest {
             pipelining-off                                                  | 0 | 101 ms
             one-request-whole-run                                           | 0 | 1.2 s without an answer & too few requests
             busy-quorum --set duration=200ms                                | 0 | all 200 clients that could choose asked n1
-            open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing
+            open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing & had not succeeded when the run ended
             """)
     void aRun(String command, int code, String said) {
         List<String> words =

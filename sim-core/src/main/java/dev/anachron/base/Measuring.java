@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -17,8 +18,11 @@ import java.util.function.Predicate;
  */
 public record Measuring(
         Interval window, long deadlineNanos, SortedMap<String, List<NodeId>> groups, String about) {
-    public static final Measuring WHOLE_RUN =
-            new Measuring(new Interval(0, SimTime.NEVER), 0, Collections.emptySortedMap(), "");
+    public static final Measuring WHOLE_RUN = new Measuring(
+            new Interval(0, SimTime.NEVER),
+            0,
+            Collections.unmodifiableSortedMap(new TreeMap<>()),
+            "");
 
     public boolean hasWindow() {
         return !window.equals(WHOLE_RUN.window);

@@ -1,6 +1,7 @@
 package dev.anachron.load.measured;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
@@ -40,11 +41,12 @@ record LargeFile(Version version, int count, List<Long> nanos, Problems notices)
     static @Nullable LargeFile of(Version version, List<Tree> values, Problems problems) {
         long[] sorted = new long[values.size()];
         for (int i = 0; i < sorted.length; i++) {
-            Long value = Fields.scalar(values.get(i), Quantities::positiveDuration, problems);
+            Long value = Fields.scalar(values.get(i), Quantities::duration, problems);
             if (value == null) {
                 return null;
             }
-            sorted[i] = value;
+            sorted[i] =
+                    Math.max(SimTime.MICRO, value); // among so many, a few are rounded to nothing
         }
         Arrays.sort(sorted);
         int slices = MeasuredFiles.VALUES_AT_MOST;

@@ -20,6 +20,9 @@ final class SummaryLabels {
 
     /** A label such as {@code Max} may be the name of a host, so it counts only below all measurements. */
     static boolean matches(String label, boolean belowMeasurements) {
+        if (label.chars().allMatch(one -> Character.isDigit(one) || one == '.')) {
+            return false;
+        }
         String plain =
                 label.toLowerCase(Locale.ROOT).replaceAll("[(\\[].*|[.:*=]", "").strip();
         return SUMMARY.matcher(plain).matches()

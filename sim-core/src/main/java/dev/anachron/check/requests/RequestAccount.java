@@ -41,6 +41,9 @@ public record RequestAccount(
     /** Fewer operations have no typical latency. */
     public static final int FEWEST = 5;
 
+    /** Under overload, the slowest requests are still pending at the end. */
+    private static final int MANY_PENDING_ONE_IN = 10;
+
     private static final Question<Long> OVERDUE_NANOS = RequestAccount::overdueNanos;
 
     /** @param clients the name of a client, group or region; empty for all */
@@ -200,6 +203,11 @@ public record RequestAccount(
     /** {@code 190 of 535 reads timed out}; empty if all succeeded. */
     public Optional<String> losses() {
         long lost = sent.count() - answered.size();
+        if (pending > FEWEST && MANY_PENDING_ONE_IN * pending >= sent.count() + pending) {
+            return Optional.of(Digits.grouped(lost + pending) + " of "
+                    + Counts.grouped(sent.count() + pending, kind.noun())
+                    + " had not succeeded when the run ended");
+        }
         return lost == 0
                 ? Optional.empty()
                 : Optional.of(Digits.grouped(lost) + " of "

@@ -30,7 +30,9 @@ final class CurveChart {
             Optional<Factor> axis,
             Map<String, List<Estimate>> lines) {
         Axis.Numbers results = SweepAxes.of(
-                quantity, lines.values().stream().flatMap(List::stream).toList());
+                quantity,
+                lines.values().stream().flatMap(List::stream).toList(),
+                axis.map(SweepAxes::of).filter(SweepAxes::isLogarithmic).isPresent());
         SweepMarks marks = new SweepMarks();
         int number = 0;
         for (var line : lines.entrySet()) {

@@ -12,6 +12,7 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Latencies;
+import dev.anachron.sweep.Remarks;
 
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -66,7 +67,10 @@ final class PercentilesChart {
                 new Figure.Heading(
                         title,
                         "Means of " + seeds + ", as far as the runs have enough " + kind + "s"
-                                + (cells.size() > most ? "; the first " + most + " settings" : ""),
+                                + (cells.size() > most ? "; the first " + most + " settings" : "")
+                                + Remarks.reservation(latency)
+                                        .map(clause -> "; " + clause)
+                                        .orElse(""),
                         title + ".",
                         ""),
                 new Axis.Numbers(

@@ -18,6 +18,9 @@ final class SweepAxes {
     /** From this ratio on, the smaller results would lie flat on a linear axis. */
     private static final double WIDE_RATIO = 25;
 
+    private static final double VERY_WIDE_RATIO = 75;
+    private static final double LOG_RATIO = 8;
+
     private SweepAxes() {}
 
     /** Logarithmic if the values are spread more evenly so. */
@@ -29,7 +32,7 @@ final class SweepAxes {
         double least = values[0];
         double most = values[values.length - 1];
         boolean logarithmic = least > 0
-                && most >= 8 * least
+                && most >= LOG_RATIO * least
                 && values.length > 2
                 && widestGap(values, Scale.LOG) < widestGap(values, Scale.LINEAR);
         Axis.Numbers axis = around(factor.path(), factor.unit(), logarithmic, least, most);
@@ -46,7 +49,18 @@ final class SweepAxes {
                 / (scale.position(sorted[sorted.length - 1]) - scale.position(sorted[0]));
     }
 
+    static boolean isLogarithmic(Axis axis) {
+        return (axis instanceof Axis.Ticked ticked ? ticked.numbers() : axis)
+                        instanceof Axis.Numbers numbers
+                && numbers.scale() == Scale.LOG;
+    }
+
     static Axis.Numbers of(Quantity quantity, List<Estimate> estimates) {
+        return of(quantity, estimates, false);
+    }
+
+    /** @param besideLog whether the other axis is logarithmic; a proportional result is a straight line only if both are, or neither */
+    static Axis.Numbers of(Quantity quantity, List<Estimate> estimates, boolean besideLog) {
         DoubleSummaryStatistics means = finite(estimates.stream().mapToDouble(Estimate::mean));
         double most = finite(estimates.stream().mapToDouble(Estimate::high)).getMax();
         if (quantity.unit().equals("%") && means.getCount() > 0 && means.getMin() > 80) {
@@ -62,29 +76,34 @@ final class SweepAxes {
         }
         // Results without a number are marked at the upper edge.
         double top = most * (means.getCount() < estimates.size() ? 1.25 : 1);
-        boolean crowded = 2
-                        * estimates.stream()
-                                .filter(one -> one.mean() < means.getMax() / 10)
-                                .count()
-                >= means.getCount();
+
         double bottom = Math.min(
                 0, finite(estimates.stream().mapToDouble(Estimate::low)).getMin());
-        return crowded && bottom == 0
-                ? of(quantity.words(), quantity.unit(), means, top)
-                : around(quantity.words(), quantity.unit(), false, bottom, top > 0 ? top : 1);
+        boolean logarithmic = bottom == 0
+                && !quantity.unit().equals("%")
+                && spans(means, besideLog ? LOG_RATIO : VERY_WIDE_RATIO);
+        return around(
+                quantity.words(),
+                quantity.unit(),
+                logarithmic,
+                logarithmic ? means.getMin() : bottom,
+                top > 0 ? top : 1);
     }
 
     static Axis.Numbers of(String label, String unit, DoubleSummaryStatistics values, double most) {
-        boolean logarithmic = values.getCount() > 0
-                && values.getMin() > 0
-                && values.getMax() >= WIDE_RATIO * values.getMin()
-                && !unit.equals("%");
+        boolean logarithmic = spans(values, WIDE_RATIO);
         return around(
                 label,
                 unit,
                 logarithmic,
                 logarithmic ? values.getMin() : Math.min(0, values.getMin()),
                 most > 0 ? most : 1);
+    }
+
+    private static boolean spans(DoubleSummaryStatistics values, double ratio) {
+        return values.getCount() > 0
+                && values.getMin() > 0
+                && values.getMax() >= ratio * values.getMin();
     }
 
     static DoubleSummaryStatistics finite(DoubleStream values) {
