@@ -135,7 +135,7 @@ class TallyTest {
         assertThat(paired.pairs()).isEqualTo(2);
         assertThat(of(paired.measures(), "latency.read.p99").mean()).isEqualTo(-3.5);
         assertThat(of(paired.measures(), "latency.read.p99").half())
-                .isCloseTo(1.959964 * 0.5, within(1e-6));
+                .isCloseTo(12.706205 * 0.5, within(1e-6));
         assertThat(of(paired.promises(), "linearizable").baseAlone()).isEqualTo(1);
         assertThat(of(paired.promises(), "linearizable").otherAlone()).isZero();
     }
