@@ -125,7 +125,7 @@ final class Phrases {
             promise("durability", "no write lost", "acknowledged writes lost"),
             promise("monotonic-reads", "never back in time", "back in time"),
             promise("read-your-writes", "own writes seen", "own write missed"),
-            promise("convergence", "copies agree in the end", "copies differ for good"),
+            promise("convergence", "copies agree in the end", "copies differed too long"),
             promise("mutual-exclusion", "one writer at a time", "two writers at once"),
             promise("agreement", "one value chosen", "two values chosen"),
             promise("termination", "finished", "never finished"),

@@ -43,7 +43,7 @@ final class PromiseSentences {
             case "durability", "nothing-lost" -> "an acknowledged write was lost";
             case "read-your-writes" -> "a client did not see its own write";
             case "monotonic-reads" -> "a client's reads went back in time";
-            case "convergence" -> "the copies still differed in the end";
+            case "convergence" -> "the copies still differed when they should have agreed";
             case "mutual-exclusion" -> "two holders of the lock overlapped";
             case "agreement" -> "two different values were decided";
             case "election-safety" -> "one term had two leaders";

@@ -287,7 +287,11 @@ final class ChangePaths {
     /** The same, and if wanted also of messages that arrived and changed nothing. */
     void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
         Operation told = change.operation();
-        long sinceNanos = madeNanos(told == null || explained ? neededNanos : told.invokedNanos());
+        // A coordinator without a copy sends it before any replica has it.
+        Noted made = copies.presence().made();
+        long sinceNanos = Math.min(
+                made == null ? SimTime.NEVER : made.atNanos(),
+                madeNanos(told == null || explained ? neededNanos : told.invokedNanos()));
         new ChangeMessages(
                         story,
                         change,

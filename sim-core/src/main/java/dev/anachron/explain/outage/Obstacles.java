@@ -55,9 +55,7 @@ public record Obstacles(StoryBuilder story, Traffic traffic) {
     /** Those of these nodes that did not run. */
     Optional<Path.Stopped> stopped(List<NodeId> nodes) {
         List<Span<ProcessChanged>> stops = story.timeline().stops().stream()
-                .filter(stop -> nodes.contains(stop.began().node())
-                        && fillsMost(stop)
-                        && isNeeded(stop, story))
+                .filter(stop -> nodes.contains(stop.began().node()) && fillsMost(stop))
                 .toList();
         int total = WaitStories.nodes(story.part).size();
         // If the others elect a leader, some of these had no vote.

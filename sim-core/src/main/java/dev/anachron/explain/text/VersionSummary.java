@@ -138,7 +138,7 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
                     + faults.loweredGuarantee().orElse("");
         } else if (story.has(Conclusion.Diverged.class)) {
             return say.names(asked) + " missed the write" + faults.obstacle()
-                    + ", and nothing repaired that";
+                    + ", and nothing repaired that before the read";
         }
         return story.first(Copy.Confirmed.class)
                 .filter(write -> Collections.disjoint(write.replicas(), asked))
