@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small scenarios, with what their stories have to say and what they must not say. */
 @Tag("long")
@@ -52,6 +53,9 @@ class StoryCasesTest {
         paxos-without-leader    |   | each waited & for a majority of the acceptors to choose the command          | no node led
         impatient-client        |   | a round trip of 40 ms was longer than the time-out of c1                    | did not answer
             altered-answer          |   | by an altered message & The cause is the corruption                        | n1 answered
+            hidden-crash            |   | (n2 and n3) were down or paused | , but n3 was paused
+            lost-put-not-told       |   | Put message from proxy to n3 was lost | Get message
+            repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why
         """)
     void aRun(String scenario, @Nullable String seed, String said, String unsaid) {
@@ -149,5 +153,27 @@ class StoryCasesTest {
                                 out.toString()),
                         Stream.of(more))
                 .toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slow-gossip", "slow-gossip-mirrored"})
+    void checkAgreesWithTheRunWhicheverReplicaLacksTheItem(String scenario) {
+        assertThat(Ran.of(
+                                "run",
+                                CASES.resolve(scenario + ".yaml").toString(),
+                                "--details",
+                                "--no-report",
+                                "--out",
+                                out.toString())
+                        .out())
+                .contains("nothing-lost violated", "lost-items to be 0, but it is 1");
+        assertThat(Ran.of("check", out.toString()).code()).isEqualTo(1);
+    }
+
+    @Test
+    void aFinalReadNeedNotShowAnAdditionThatIsStillUnderWay() {
+        assertThat(Ran.of("check", CASES.resolve("counter-overlap.edn").toString())
+                        .code())
+                .isZero();
     }
 }

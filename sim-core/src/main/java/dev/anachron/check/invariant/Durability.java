@@ -86,7 +86,7 @@ public final class Durability extends AbstractChecker {
                             + (doubt.isEmpty()
                                     ? ""
                                     : " " + doubt
-                                            + ". The write survives only on a copy that did not serve this last read."));
+                                            + ". By the facts of the nodes, that read was only stale."));
         } else if (!doubt.isEmpty()) {
             return Verdict.unknown(
                     doubt

@@ -13,8 +13,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges counters by their last reads. These must contain every acknowledged addition, and may
- * contain those of unknown outcome.
+ * Judges counters by their last reads. These must contain every addition that was acknowledged before them, and may contain those still under way.
  */
 final class LostSums {
     /**
@@ -34,10 +33,11 @@ final class LostSums {
     static Verdict judge(History history, Set<Long> lastReads) {
         long right = 0;
         for (History ofKey : history.byKey().values()) {
-            LostSums sums = new LostSums();
-            ofKey.operations().forEach(sums::add);
+
             for (Operation read : ofKey.operations()) {
                 if (lastReads.contains(read.invokedNanos()) && read.ok()) {
+                    LostSums sums = new LostSums();
+                    ofKey.operations().forEach(one -> sums.add(one, read));
                     Verdict wrong = sums.wrong(read);
                     if (wrong != null) {
                         return wrong;
@@ -53,13 +53,13 @@ final class LostSums {
                         + " every acknowledged addition.");
     }
 
-    private void add(Operation operation) {
+    private void add(Operation operation, Operation read) {
         if (!(operation.command() instanceof Command.Add add)) {
             return;
         }
-        if (operation.ok()) {
+        if (operation.ok() && operation.returnedNanos() <= read.invokedNanos()) {
             certain += add.delta();
-        } else if (operation.outcome() == Outcome.INFO) {
+        } else if (operation.outcome() != Outcome.FAIL && !read.precedes(operation)) {
             least += Math.min(0, add.delta());
             greatest += Math.max(0, add.delta());
             wide |= possible.size() > MOST;

@@ -45,7 +45,10 @@ public final class NothingLost extends AbstractChecker {
             }
             added |= !operation.isRead();
         }
-        return added ? new NothingLost(LostElements::judge) : null;
+        // The result of a run names its replicas and its final reads, and is judged as the run was.
+        boolean ofRun =
+                history.reads().anyMatch(read -> history.isFinal(read) && read.servedBy() != null);
+        return !added ? null : ofRun ? BY_FINAL_READS : new NothingLost(LostElements::judge);
     }
 
     /**

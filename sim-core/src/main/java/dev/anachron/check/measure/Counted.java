@@ -25,9 +25,7 @@ record Counted(long shown, long acknowledged, long asked) {
     static double of(Dossier run, ToLongFunction<Counted> number) {
         List<LastReads.Seen> all =
                 LastReads.of(run).stream().filter(Counted::isCounter).toList();
-        return all.isEmpty()
-                ? Double.NaN
-                : all.stream().map(Counted::of).mapToLong(number).sum();
+        return LastReads.sumOfWorst(all, seen -> number.applyAsLong(of(seen)));
     }
 
     private static boolean isCounter(LastReads.Seen seen) {

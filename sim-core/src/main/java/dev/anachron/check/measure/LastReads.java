@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The last completed read of each object. */
+/** The final reads of each object; without any, its last completed read. */
 final class LastReads {
     private static final Question<List<Seen>> QUESTION = run -> find(run.history());
 
@@ -76,37 +77,35 @@ final class LastReads {
     }
 
     private static List<Seen> find(History history) {
-        SortedMap<String, Operation> last = new TreeMap<>();
+        SortedMap<String, List<Operation>> last = new TreeMap<>();
         Map<String, List<Operation>> changes = new LinkedHashMap<>();
         Map<String, List<Operation>> overwrites = new LinkedHashMap<>();
-        Operation latest = null;
+
         for (Operation operation : history.operations()) {
             String key = operation.command().key();
             if (operation.ok() && operation.isRead()) {
-                Operation before = latest;
-                latest = operation;
-                if (before != null && !before.command().key().equals(key)) {
-                    last.put(before.command().key(), before);
+                List<Operation> reads = last.computeIfAbsent(key, unused -> new ArrayList<>());
+                if (!reads.isEmpty() && !history.isFinal(reads.get(0))) {
+                    reads.clear();
                 }
+                reads.add(operation);
             } else if (isPartial(operation.command())) {
                 changes.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
             } else if (operation.outcome() != Outcome.FAIL && Effect.of(operation) != null) {
                 overwrites.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
             }
         }
-        if (latest != null) {
-            last.put(latest.command().key(), latest);
-        }
+
         changes.values().removeIf(LastReads::areOfSeveralTypes);
         List<Seen> seen = new ArrayList<>();
-        last.forEach((key, read) -> seen.add(new Seen(
+        last.forEach((key, reads) -> reads.forEach(read -> seen.add(new Seen(
                 read,
                 changes.getOrDefault(key, List.of()),
                 changes.containsKey(key)
                         ? overwrites.getOrDefault(key, List.of()).stream()
                                 .filter(one -> !read.precedes(one))
                                 .toList()
-                        : List.of())));
+                        : List.of()))));
         return seen;
     }
 
@@ -135,13 +134,18 @@ final class LastReads {
      * end.
      */
     static double count(Dossier run, BiPredicate<Seen, Operation> so) {
-        List<Seen> all = of(run);
+        return sumOfWorst(
+                of(run),
+                seen -> seen.done().filter(change -> so.test(seen, change)).count());
+    }
+
+    /** Each object counts by its worst read, so that the order of the replicas does not matter; {@code NaN} without reads. */
+    static double sumOfWorst(List<Seen> all, ToLongFunction<Seen> number) {
+        Map<String, Long> worst = new LinkedHashMap<>();
+        all.forEach(seen ->
+                worst.merge(seen.read().command().key(), number.applyAsLong(seen), Math::max));
         return all.isEmpty()
                 ? Double.NaN
-                : all.stream()
-                        .mapToLong(seen -> seen.done()
-                                .filter(change -> so.test(seen, change))
-                                .count())
-                        .sum();
+                : worst.values().stream().mapToLong(Long::longValue).sum();
     }
 }

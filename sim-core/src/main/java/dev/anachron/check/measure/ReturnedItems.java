@@ -33,6 +33,7 @@ public final class ReturnedItems implements CountedErrors {
     public List<Operation> errors(Dossier run) {
         return LastReads.of(run).stream()
                 .flatMap(seen -> seen.done().filter(seen::hasItemBack))
+                .distinct()
                 .sorted(Comparator.comparing(Operation::id))
                 .toList();
     }

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain Recovery#mustShow must show} it, or if the final reads at all nodes do.
  */
 public final class ObservedLosses {
+    private static final Dossier.Question<FullReplication> REPLICATION = FullReplication::new;
+
     private final Dossier run;
     private final BitSet counted = new BitSet();
     private final List<Missing> lost = new ArrayList<>();
@@ -134,8 +136,28 @@ public final class ObservedLosses {
                         object,
                         from,
                         write -> !(write.command() instanceof Command.Remove)
-                                && (marked || isLongBefore(write, first))),
+                                && (marked
+                                        || (isLongBefore(write, first)
+                                                && !wasOnlyLate(write, object)))),
                 first);
+    }
+
+    /** Whether every replica got the write, and no read contradicts that: neither the last one, nor a strong one. */
+    private boolean wasOnlyLate(Operation write, ObservedObject object) {
+        long sinceNanos = run.answer(REPLICATION).sinceNanos(write);
+        List<ObservedRead> reads = object.reads();
+        for (int i = reads.size() - 1;
+                i >= 0 && reads.get(i).read().invokedNanos() >= sinceNanos;
+                i--) {
+            Operation missed = reads.get(i).first();
+            if (missed != null
+                    && missed.returnedNanos() <= write.returnedNanos()
+                    && (i == reads.size() - 1
+                            || RequestLog.of(run).isStrong(reads.get(i).read()))) {
+                return false;
+            }
+        }
+        return sinceNanos != SimTime.NEVER;
     }
 
     /** Whether all replicas show the same sum, and it is not what each has acknowledged itself. */
