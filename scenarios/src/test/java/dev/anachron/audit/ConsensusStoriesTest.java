@@ -18,15 +18,17 @@ import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
 /** Stories of logs, votes and ballots name the decision that went wrong, and a diagram shows it. */
-@Tag("slow")
+@Tag("long")
 class ConsensusStoriesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/consensus");
     private static final long BUDGET = 2_000;

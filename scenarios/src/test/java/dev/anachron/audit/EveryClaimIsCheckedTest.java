@@ -19,6 +19,11 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,15 +38,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * No sentence without a check. For each component of each kind of claim, some small run must have a claim that the auditor
  * accepts, and rejects with another value of that component. So a new kind needs a check, and a scenario in {@link #SAMPLES}.
  */
-@Tag("slow")
+@Tag("long")
 class EveryClaimIsCheckedTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
 

@@ -9,6 +9,13 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.latency.Experiment.Numbers;
 import dev.anachron.network.Topology;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -18,11 +25,6 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Experiments whose right values come from a formula, or from a Monte Carlo model that shares no code. Times are in ms. */
 @Tag("long")
@@ -236,6 +238,18 @@ class FormulasTest {
         assertThat(Experiment.of("availability-rate", "base", "clients.c.rate=" + rate)
                         .mean("availability", seeds))
                 .isCloseTo(0.9, within(0.005));
+    }
+
+    /** The client waits for less than an election takes, so its rate decides how many requests meet one. */
+    @ParameterizedTest
+    @CsvSource({"1/s, 60", "5/s, 20"})
+    void raftIsAsAvailableToARareClientAsToABusyOne(String rate, int seeds) throws Exception {
+        assertThat(Experiment.of("availability-raft", "base", "clients.c.rate=" + rate)
+                        .mean("availability", seeds))
+                .isCloseTo(
+                        Experiment.of("availability-raft", "base").mean("availability", 10),
+                        within(0.015))
+                .isBetween(0.85, 0.905);
     }
 
     /** Each node pushes to a random other one every 100 ms, from a random phase. Readers look every 22 ms. */

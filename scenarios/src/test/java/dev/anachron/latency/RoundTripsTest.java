@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.Digits;
 import dev.anachron.history.Operation;
 import dev.anachron.latency.Experiment.Numbers;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
 /** A healthy cluster needs the textbook's number of round trips, near and far. All links are alike, and work takes no time. */
-@Tag("slow")
+@Tag("long")
 class RoundTripsTest {
     private static final String RAFT = "election-timeout: 2s..4s";
 

@@ -11,6 +11,11 @@ import dev.anachron.base.Version;
 import dev.anachron.check.SmallHistories.Written;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,12 +23,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@link SmallHistories} leaves nothing out but second reads of what nobody wrote, and shows nothing twice. */
-@Tag("slow")
+@Tag("long")
 class SmallHistoriesAreAllTest {
     private static final int MOMENTS = 12;
     private static final String NOBODY = "nobody's";

@@ -6,18 +6,20 @@ import dev.anachron.cli.Planted;
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.Arrays;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Arrays;
 
 /**
  * {@code verify} finds what hangs on the order of a hash table, and shows where it begins. In the
  * table, {@code #} is a hash and {@code %} a number that differs each time; a slash ends a line.
  */
-@Tag("slow")
+@Tag("long")
 class VerifyTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -6,18 +6,20 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Phases.Phase;
 import dev.anachron.history.Operation;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the requests of one client show about one shard. A {@linkplain Deadline missed} request counts from its call to its
  * end. The rest of this class decides about the pauses between requests.
  *
- * <p>A workload's requests are a sample, so each moment of a pause counts like the nearer request. That is right on average
+ * <p>Rare requests are a sample, so each moment of a pause counts like the nearer request. That is right on average
  * for any rate, but a guess for a single outage. So an outage takes only the part of a pause in which nothing changed.
  */
 final class ClientOutages {
@@ -44,8 +46,8 @@ final class ClientOutages {
     private final List<Interval> down;
     private final Interval workload;
 
-    /** Such a client notices nearly every outage, so none stands for others that it did not meet. */
-    private final boolean asksOften;
+    /** Whether its mean pause outlasts the deadline, so that its requests miss some outages. */
+    private final boolean sampled;
 
     /** The phases within which the client was answered in time, so that their conditions explain no outage. */
     private final BitSet harmless = new BitSet();
@@ -65,8 +67,9 @@ final class ClientOutages {
         long busyNanos = operations.stream()
                 .mapToLong(one -> workload.overlapNanos(one.invokedNanos(), one.returnedNanos()))
                 .sum();
-        this.asksOften = (workload.nanos() - busyNanos) / Math.max(1, operations.size())
-                < Deadline.nanos(part);
+        this.sampled = (workload.nanos() - busyNanos) / Math.max(1, operations.size())
+                >= Deadline.nanos(part);
+
         if (operations.stream().noneMatch(one -> Deadline.isMissed(one, part))) {
             return;
         }
@@ -103,7 +106,11 @@ final class ClientOutages {
                         Math.min(one.returnedNanos(), one.ok() && missed ? answerNanos : callNanos);
                 Interval time = new Interval(one.invokedNanos(), toNanos);
                 requests.add(new Request(
-                        one, missed && one.ok() ? withoutOwnRetry(time) : time, missed));
+                        one,
+                        missed && one.ok() && !Deadline.isGiven(part)
+                                ? withoutOwnRetry(time)
+                                : time,
+                        missed));
                 callNanos = one.invokedNanos();
                 answerNanos = one.ok() ? Math.min(answerNanos, one.returnedNanos()) : answerNanos;
             }
@@ -151,7 +158,7 @@ final class ClientOutages {
         long forwardNanos =
                 before.unanswered() ? lastsUntil(before, pause, next) : pause.fromNanos();
         long backNanos = next.missed ? lastsSince(before, pause, next) : pause.toNanos();
-        if (workload.overlapNanos(pause.fromNanos(), pause.toNanos()) > 0) {
+        if (sampled && workload.overlapNanos(pause.fromNanos(), pause.toNanos()) > 0) {
             long middleNanos = before.operation == null
                     ? pause.fromNanos()
                     : next.operation == null
@@ -159,9 +166,8 @@ final class ClientOutages {
                             : pause.fromNanos() + pause.nanos() / 2;
             estimate(before, new Interval(pause.fromNanos(), middleNanos));
             estimate(next, new Interval(middleNanos, pause.toNanos()));
-            forwardNanos =
-                    next.missed || asksOften ? forwardNanos : Math.min(forwardNanos, middleNanos);
-            backNanos = before.missed || asksOften ? backNanos : Math.max(backNanos, middleNanos);
+            forwardNanos = next.missed ? forwardNanos : Math.min(forwardNanos, middleNanos);
+            backNanos = before.missed ? backNanos : Math.max(backNanos, middleNanos);
         }
         if (before.unanswered()
                 && next.missed
@@ -183,13 +189,9 @@ final class ClientOutages {
     /** The time without a running node is known exactly, and needs no estimate. */
     private void estimate(Request request, Interval nearest) {
         if (request.missed
-                && !(asksOften && request.time.nanos() >= Deadline.nanos(part))
                 && !new Interval(request.time.fromNanos(), request.time.fromNanos() + 1)
                         .overlaps(down)) {
-            estimated.add((asksOften
-                            ? nearest.within(Phases.of(part).troubleAround(request.time))
-                            : nearest)
-                    .within(workload));
+            estimated.add(nearest.within(workload));
         }
     }
 

@@ -15,17 +15,19 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.trace.Trace;
+
+import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import net.jqwik.api.Example;
-import net.jqwik.api.Tag;
 
 /**
  * The search against an oracle that tries every order, over many small histories: twenty thousand, or as
  * many as {@code -Danachron.tries} says.
  */
-@Tag("slow")
+@Tag("long")
 class LinearizableOracleTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final int OPERATIONS_AT_MOST = 6;

@@ -11,6 +11,10 @@ import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +22,9 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** What is concluded from the sums of small counters, against a search that tries every order. */
-@Tag("slow")
+@Tag("long")
 class GrowingCounterTest {
     private static final int HISTORIES = 2_000;
     private static final List<Function<Dependencies, List<Serialization>>> MODELS = List.of(
