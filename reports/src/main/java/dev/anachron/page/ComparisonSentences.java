@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,12 +96,16 @@ final class ComparisonSentences {
                         && ResultSentences.reservation(one, subject, mark(one)).isEmpty());
     }
 
-    private String same() {
+    /** The cost in which the variants differ most. */
+    Optional<String> cost() {
         return COSTS.stream()
                 .filter(cost -> factor(cost) > CLEARLY_MORE)
-                .max(Comparator.comparingDouble(this::factor))
-                .map(cost -> "the variants differ in cost: " + ResultSentences.clause(main, cost)
-                        + " there, against " + amounts(cost))
+                .max(Comparator.comparingDouble(this::factor));
+    }
+
+    private String same() {
+        return cost().map(cost -> "the variants differ in cost: "
+                        + ResultSentences.clause(main, cost) + " there, against " + amounts(cost))
                 .orElseGet(() -> where(others) + ", too, " + result(main));
     }
 

@@ -3,7 +3,9 @@ package dev.anachron.page;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Measure;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.copy.QuorumSets;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.transaction.TransactionStories;
 import dev.anachron.page.Reply.Part;
@@ -11,6 +13,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
 import dev.anachron.report.Report;
+import dev.anachron.report.RerunSentences;
 import dev.anachron.scenario.Setup;
 
 import java.util.Comparator;
@@ -19,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The answer without an author: one sentence on what happened in one variant and why, and one on the others. */
+/** The answer without an author: what happened in one variant, the decisive steps of its story, and a sentence on the others. */
 final class DerivedAnswer {
 
     private final Report report;
@@ -72,7 +75,14 @@ final class DerivedAnswer {
     }
 
     List<Part> parts() {
-        return finding().map(this::told).orElseGet(this::uneventful);
+        return finding().map(this::told).or(this::ofLatency).orElseGet(this::uneventful);
+    }
+
+    /** Without a question or any harm, the latency is what tells variants apart. */
+    private Optional<List<Part>> ofLatency() {
+        return others.cost()
+                .filter(cost -> Waits.isLatency(cost) && asked.equals(Subject.OUTCOME))
+                .map(cost -> new DerivedAnswer(report, Subject.named(cost)).parts());
     }
 
     /** A question about a cost is not answered by a violation that its author did not ask about. */
@@ -91,8 +101,11 @@ final class DerivedAnswer {
                 || finding.checker().equals(Phrases.promiseOf(asked));
         Optional<String> outcome = narrator.outcome(story);
         String what = outcome.orElseGet(
-                () -> ResultSentences.clause(main, direct ? asked : finding.checker()));
-        String why = because(narrator, story);
+                () -> ResultSentences.clause(main, direct ? asked : finding.checker()) + ".");
+        String reasons = narrator.reasons(story);
+        String why = report.variants().size() > 1 && !reasons.isEmpty()
+                ? reasons
+                : (reasons + " " + new RerunSentences(main, finding).ofRemedy()).strip();
         boolean answered = direct
                 ? outcome.isEmpty() || !addsNumber()
                 : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
@@ -109,11 +122,11 @@ final class DerivedAnswer {
     /** Whether the subject's number says more than the story of one case. */
     private boolean addsNumber() {
         double number = Findings.number(main, asked);
-        return !asked.equals(Subject.OUTAGE) && !Double.isNaN(number) && number != 0 && number != 1;
-    }
-
-    private static String because(Narrator narrator, List<Claim> story) {
-        return narrator.cause(story).map(cause -> ", because " + cause).orElse("");
+        return !asked.equals(Subject.OUTAGE)
+                && !asked.equals("elections")
+                && !Double.isNaN(number)
+                && number != 0
+                && number != 1;
     }
 
     /** Without a story, the answer is the result, the faults that it withstood, and its price. */
@@ -122,7 +135,9 @@ final class DerivedAnswer {
                 report.variants().size() == 1 && mark.good() ? price() : Optional.empty();
         if (price.isEmpty() && ResultSentences.reservation(main, subject, mark).isPresent()) {
             return sentences(
-                    ResultSentences.qualified(main, subject, mark), "", others.clauses(false));
+                    ResultSentences.qualified(main, subject, mark) + ".",
+                    "",
+                    others.clauses(false));
         }
         List<String> faults = main.run().faults().stream()
                 .filter(fault -> mark.good() && fault.hadEffect())
@@ -130,9 +145,12 @@ final class DerivedAnswer {
                 .distinct()
                 .toList();
         return sentences(
-                ResultSentences.clause(main, asked),
-                faults.isEmpty() ? "" : ", despite " + few(faults),
-                price.orElseGet(() -> others.clauses(false)));
+                ResultSentences.clause(main, asked)
+                        + (faults.isEmpty() ? "" : ", despite " + few(faults)) + ".",
+                price.orElseGet(() -> mark.good()
+                        ? new Narrator(main.dossier()).paragraph(QuorumSets.overlap(main.dossier()))
+                        : ""),
+                others.clauses(false));
     }
 
     /** The outage or the abort with which the store kept its promise. */
@@ -145,7 +163,8 @@ final class DerivedAnswer {
                 .map(main::claims)
                 .or(() -> Optional.of(TransactionStories.ofScript(main.dossier())))
                 .flatMap(story -> narrator.outcome(story)
-                        .map(what -> "on the way, " + what + because(narrator, story)));
+                        .map(what ->
+                                ("On the way, " + what + " " + narrator.reasons(story)).strip()));
     }
 
     private static String few(List<String> faults) {
@@ -161,7 +180,7 @@ final class DerivedAnswer {
                         new Part(
                                 where.isEmpty() ? opening(what) : what,
                                 mark.wrong() ? "wrong" : ""),
-                        new Part(why + ".", ""),
+                        new Part(why.isEmpty() ? "" : " " + why, "second"),
                         new Part(second.isEmpty() ? "" : " " + Texts.sentence(second), "second"))
                 .filter(part -> !part.text().isEmpty())
                 .toList();

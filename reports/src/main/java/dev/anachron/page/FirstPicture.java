@@ -10,8 +10,11 @@ import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.player.Recording;
 import dev.anachron.report.Judged;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Optional;
 
 /** Chooses the picture of the first screen. */
 public final class FirstPicture {
@@ -47,11 +50,14 @@ public final class FirstPicture {
         return StoryDiagram.of(
                         judged,
                         story.isEmpty() ? TransactionStories.ofScript(judged.dossier()) : story)
+                .or(() -> Optional.of(judged.dossier())
+                        .filter(run -> SubjectSelector.ofWholeRun(subject.in(judged)))
+                        .map(StoryDiagram::ofWholeRun))
                 .map(diagram -> SummaryPicture.of(recording, plot, diagram, mark.wrong()))
                 .orElseGet(() -> SummaryPicture.of(
                         recording,
                         plot,
-                        judged.run().trace(),
+                        judged.dossier(),
                         focus == null ? Explanation.ofSessions(judged.dossier()) : story,
                         mark.wrong()));
     }

@@ -2,14 +2,11 @@ package dev.anachron.page;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
-import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.check.measure.ReturnedItems;
-import dev.anachron.engine.Run;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Why;
 import dev.anachron.picture.layout.TimeSpan;
@@ -19,6 +16,9 @@ import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.picture.view.timeline.Highlights;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The decisive moment of a run that broke a promise.
@@ -53,7 +52,7 @@ record Focus(
 
     /** The decisive moment; empty if every promise was kept, or if no proof has a time. */
     static Optional<Focus> of(Judged judged) {
-        return judged.mostTelling().map(finding -> of(finding, judged));
+        return judged.shown().map(finding -> of(finding, judged));
     }
 
     /**
@@ -101,6 +100,12 @@ record Focus(
 
     /** The violation of the promise that the question is about, or else another one. */
     static Optional<Focus> of(Judged judged, Subject asked) {
+        return Optional.ofNullable(judged.selected())
+                .or(() -> select(judged, asked))
+                .map(finding -> of(finding, judged));
+    }
+
+    static Optional<Finding> select(Judged judged, Subject asked) {
         Subject subject = asked.in(judged);
         String promise = Phrases.toldBy(subject.name());
         return Findings.named(judged, promise)
@@ -109,8 +114,7 @@ record Focus(
                 .or(() -> counted(judged, subject))
                 .or(() -> graver(judged, subject))
                 .or(() -> exceeded(judged, subject))
-                .or(judged::mostTelling)
-                .map(finding -> of(finding, judged));
+                .or(judged::mostTelling);
     }
 
     /** Whether the scenario or the command is about the main violation. */
@@ -135,8 +139,9 @@ record Focus(
                 ? Optional.empty()
                 : Harm.besides(judged, subject.name())
                         .filter(Harm::isGrave)
-                        .flatMap(harm -> Findings.named(judged, harm.promise()))
-                        .filter(Findings::isProven);
+                        .flatMap(harm -> Findings.named(judged, harm.promise())
+                                .filter(Findings::isProven)
+                                .or(() -> judged.explainedNumber(harm.subject())));
     }
 
     /**
@@ -158,30 +163,23 @@ record Focus(
                                 subject.name(),
                                 subject.words(),
                                 Verdict.invalid(
-                                        errors.size() + " "
-                                                + Phrases.counted(subject.name(), errors.size())
-                                                + ".",
-                                        example)));
+                                                errors.size() + " "
+                                                        + Phrases.counted(
+                                                                subject.name(), errors.size())
+                                                        + ".",
+                                                example)
+                                        .with(new Violation.Exceeded(subject.name()))));
     }
 
     private static Focus of(Finding finding, Judged judged) {
-        List<Operation> proof = judged.proof(finding);
-        if (!SimilarViolations.counted(judged.dossier(), finding.checker()).isEmpty()
-                && !proof.isEmpty()) {
-            Operation last = proof.get(proof.size() - 1);
-            Operation before = proof.stream()
-                    .filter(one -> !one.isRead() && !one.equals(last))
-                    .findFirst()
-                    .orElse(null);
-            return new Focus(finding, last, before, last.invokedNanos());
-        }
         Operation wrong = judged.wrong(finding).orElse(null);
-        if (wrong == null) {
-            long atNanos = finding.verdict().evidence().get(0).atNanos();
-            return new Focus(finding, null, null, atNanos);
-        }
-        Operation missed = missed(wrong, proof, judged.run());
-        return new Focus(finding, wrong, missed, wrong.invokedNanos());
+        return new Focus(
+                finding,
+                wrong,
+                judged.violation(finding).counterpart().orElse(null),
+                wrong == null
+                        ? finding.verdict().evidence().get(0).atNanos()
+                        : wrong.invokedNanos());
     }
 
     /**
@@ -192,38 +190,9 @@ record Focus(
         return wrong != null && wrong.isRead() && missed != null && missed.isRead();
     }
 
-    /**
-     * The missed operation: the one that the proof names, or else the newest write that had
-     * returned before the read began.
-     */
-    private static @Nullable Operation missed(Operation wrong, List<Operation> proof, Run run) {
-        Operation named = newest(proof, wrong);
-        return named != null ? named : newest(run.history().operations(), wrong);
-    }
-
-    private static @Nullable Operation newest(List<Operation> among, Operation wrong) {
-        return among.stream()
-                .filter(o -> o.ok() && o.id() != wrong.id())
-                .filter(o -> o.command().key().equals(wrong.command().key()))
-                .filter(o -> o.returnedNanos() <= wrong.invokedNanos())
-                .filter(o ->
-                        !o.version().equals(Version.NONE) && wrong.version().precedes(o.version()))
-                .max(Comparator.comparing((Operation o) -> !o.isRead())
-                        .thenComparing(Operation::version)
-                        .thenComparing(Operation::id))
-                .orElse(null);
-    }
-
     /** The steps of the story; the evidence if there is none. */
     List<Evidence> steps(Judged judged) {
-        // The faults behind a number are only looked for if an expectation limits it.
-        boolean blamed = !isNumber(judged)
-                || judged.limits().stream()
-                        .anyMatch(one -> one.checker().equals(finding.checker()));
-        List<Evidence> steps = new Narrator(judged.dossier())
-                .sentences(judged.claims(finding).stream()
-                        .filter(claim -> blamed || !(claim instanceof Conclusion.Cause))
-                        .toList());
+        List<Evidence> steps = judged.story(finding);
         return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 
@@ -247,7 +216,7 @@ record Focus(
             Judged judged, @Nullable Focus focus, Why told, Subject asked, VariantHeadline mark) {
         Subject subject = asked.in(judged);
         if (SubjectSelector.ofWholeRun(subject)) {
-            return SubjectSelector.wholeRun(judged, subject);
+            return PictureSubject.GOOD;
         }
         if (focus == null) {
             return SubjectSelector.typical(judged, subject);
@@ -260,7 +229,7 @@ record Focus(
                     : PictureSubject.of(feats);
         }
         long since = told.steps().isEmpty() ? 0 : told.steps().get(0).atNanos();
-        Kind kind = SimilarViolations.kind(judged.dossier(), focus, wrong);
+        Kind kind = SimilarViolations.kind(judged, focus, wrong);
         Operation missed = kind == Kind.IMPOSSIBLE ? contradicted(judged, focus) : focus.missed();
         // The number in the picture is the one in the mark, if both count the same errors.
         boolean counted = mark.wrong()

@@ -3,6 +3,7 @@ package dev.anachron.page;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.scenario.Scenario;
 
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public final class ReportSummary {
     public ReportSummary(Report report) {
         this.report = report;
         this.subject = Subject.of(report.scenario());
+    }
+
+    /** Selects the violation that answers a scenario's question, once for terminal, page and slides. */
+    public static Judged focused(Judged judged, Scenario scenario) {
+        return Focus.select(judged, Subject.of(scenario)).map(judged::showing).orElse(judged);
     }
 
     public Reply answer() {

@@ -7,15 +7,17 @@ import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.lost.NothingLost;
-import dev.anachron.check.measure.ReturnedItems;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,11 +29,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds all operations with the same kind of error, so that pictures can mark each of them. */
 final class SimilarViolations {
-    private static final String DURABILITY = "durability";
+
     private static final String DOUBLE_CLAIMS = "double-claims";
 
     private SimilarViolations() {}
@@ -41,7 +42,7 @@ final class SimilarViolations {
      * that returned an old value.
      */
     static List<Integer> of(Dossier dossier, @Nullable Focus focus) {
-        if (focus != null && focus.finding().checker().equals(DURABILITY)) {
+        if (focus != null && focus.finding().verdict().violation() instanceof Violation.LostWrite) {
             return Durability.lost(dossier).stream().map(Operation::id).toList();
         }
         if (focus != null) {
@@ -83,18 +84,20 @@ final class SimilarViolations {
                 .map(CountedErrors.class::cast);
     }
 
-    static Kind kind(Dossier dossier, Focus focus, Operation wrong) {
-        if (focus.finding().checker().equals(ReturnedItems.NAME)) {
+    static Kind kind(Judged judged, Focus focus, Operation wrong) {
+        Dossier dossier = judged.dossier();
+        Violation violation = judged.violation(focus.finding());
+        if (violation instanceof Violation.ReturnedItem) {
             return Kind.RETURNED;
         }
         if (focus.finding().checker().equals(DOUBLE_CLAIMS)
                 || wrong.command() instanceof Command.PutIfAbsent) {
             return Kind.TWICE;
         }
-        if (focus.finding().checker().equals(DURABILITY)) {
+        if (violation instanceof Violation.LostWrite) {
             return Kind.LOST;
         }
-        if (Waits.isAbout(focus.finding().checker())) {
+        if (violation instanceof Violation.Outage) {
             return Kind.WAITED;
         }
         if (wrong.command() instanceof Command.Transaction) {
@@ -103,7 +106,7 @@ final class SimilarViolations {
         if (!wrong.isRead()) {
             return Kind.LATE;
         }
-        if (focus.finding().checker().equals("convergence")) {
+        if (violation instanceof Violation.Divergence) {
             return Kind.APART;
         }
         if (wrong.value() instanceof Value.Siblings && focus.missed() == null) {

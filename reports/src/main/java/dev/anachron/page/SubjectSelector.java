@@ -2,16 +2,13 @@ package dev.anachron.page;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
-import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Outages;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
-import dev.anachron.picture.view.summary.PictureSubject.Silence;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
@@ -19,6 +16,9 @@ import dev.anachron.scenario.Sentence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Selects the subject of a run's picture if it is not a wrong operation. */
 public final class SubjectSelector {
@@ -36,15 +35,8 @@ public final class SubjectSelector {
             "availability", "unavailable-for", "elections", "election-time", "converged-after");
 
     private static final String ELECTIONS = "elections";
-    private static final int SILENCES_AT_MOST = 12;
     private static final int TENTH = 10;
     private static final double FAR_WORSE = 1.5;
-
-    /** Silences shorter than this part of the longest one distract from it. */
-    private static final int FEW = 5;
-
-    /** Shorter waits for an answer would be invisible. */
-    private static final long SILENCE_NANOS = 200 * SimTime.MILLI;
 
     /** What is wrong with the last action that proves a violation. */
     private static final Map<String, String> CRIES = Map.of(
@@ -112,7 +104,7 @@ public final class SubjectSelector {
         return !Phrases.toldBy(subject.name()).equals("durability")
                 || Focus.of(judged, subject)
                         .filter(focus -> focus.wrong() != null
-                                && SimilarViolations.kind(judged.dossier(), focus, focus.wrong())
+                                && SimilarViolations.kind(judged, focus, focus.wrong())
                                         == Kind.LOST)
                         .isPresent();
     }
@@ -130,36 +122,6 @@ public final class SubjectSelector {
 
     static boolean ofWholeRun(Subject subject) {
         return WHOLE.contains(MeasureName.of(subject.name()).family());
-    }
-
-    static PictureSubject wholeRun(Judged judged, Subject subject) {
-        List<Silence> all = new ArrayList<>();
-        var waits = Outages.of(judged.dossier()).byClient();
-        long longest = waits.values().stream()
-                .flatMap(List::stream)
-                .mapToLong(Interval::nanos)
-                .max()
-                .orElse(0);
-        waits.forEach((client, own) -> longest(own, longest / FEW)
-                .forEach(wait ->
-                        all.add(new Silence(client.name(), wait.fromNanos(), wait.toNanos()))));
-        boolean elections = subject.name().equals(ELECTIONS)
-                || MeasureName.of(subject.name()).isElectionTime();
-        return PictureSubject.whole(elections, all);
-    }
-
-    /** The longest waits of a client that do not overlap. */
-    private static List<Interval> longest(List<Interval> waits, long leastNanos) {
-        List<Interval> kept = new ArrayList<>();
-        waits.stream()
-                .filter(wait -> wait.nanos() >= Math.max(SILENCE_NANOS, leastNanos))
-                .sorted(Comparator.comparing(Interval::nanos).reversed())
-                .filter(wait -> kept.stream()
-                        .noneMatch(other -> wait.fromNanos() < other.toNanos()
-                                && other.fromNanos() < wait.toNanos()))
-                .limit(SILENCES_AT_MOST)
-                .forEach(kept::add);
-        return kept;
     }
 
     /** The operation that took as long as the measure says, or else a typical write. */

@@ -1,12 +1,16 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.explain.Path;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.QuorumSets;
 import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Safeguards;
-import dev.anachron.explain.outage.WaitStories;
+import dev.anachron.explain.outage.OutageStory;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -19,6 +23,9 @@ import dev.anachron.report.Steps;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Span;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a promise held: by the rule that a node followed here and not in the variant that broke it, and by what an
@@ -83,6 +89,9 @@ final class WhyItHeld {
                             "Unlike in ‘" + reference.judged().variant().name() + "’, ", path));
         }
         examples().forEach(this::tell);
+        if (reference == null) {
+            QuorumSets.overlap(judged.dossier()).forEach(claim -> tell("", claim));
+        }
         if (steps.isEmpty()) {
             Safeguards.commonestRefusal(judged.run().trace()).ifPresent(path -> tell("", path));
         }
@@ -141,7 +150,7 @@ final class WhyItHeld {
                         .toList();
     }
 
-    private void tell(String beginning, Path path) {
+    private void tell(String beginning, Claim path) {
         steps.add(
                 Step.of(path.atNanos(), -1, beginning + narrator.sentence(path).text(), List.of()));
     }
@@ -165,13 +174,25 @@ final class WhyItHeld {
                             ? ": rather no answer than one that may be wrong."
                             : ". It was not told that it had been done.");
         }
-        List<Path> waits = WaitStories.ofWait(operation, judged.dossier());
+        List<Claim> waits = new OutageStory(
+                        new StoryBuilder(judged.dossier().part(operation)),
+                        operation.client(),
+                        new Interval(
+                                operation.invokedNanos(),
+                                Math.min(
+                                        operation.returnedNanos(),
+                                        judged.dossier().endNanos())))
+                .stretches().stream()
+                        .flatMap(longest -> longest.claims().stream())
+                        .filter(RollCall.class::isInstance)
+                        .limit(1)
+                        .toList();
         steps.add(Step.of(
                 operation.invokedNanos(),
                 operation.id(),
                 Steps.asked(operation)
                         + end
-                        + (waits.isEmpty() ? "" : " Meanwhile " + narrator.clauses(waits) + "."),
+                        + (waits.isEmpty() ? "" : " " + narrator.paragraph(waits)),
                 Stream.concat(
                                 Stream.of(operation.client()),
                                 Stream.ofNullable(operation.servedBy()))

@@ -6,6 +6,8 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.clock.ClockSteps;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.invariant.NoExceptions;
@@ -25,6 +27,9 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Storm;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +38,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One variant with its run and the verdicts.
@@ -46,8 +50,8 @@ import org.jspecify.annotations.Nullable;
  * @param expectations the scenario's expectations, in order, and whether they were met
  * @param blame the faults that the main violation needs; null if this was not examined
  * @param odds the probability of the violation, moment by moment
- * @param needs for each broken promise, by the name of its checker, the faults and clocks that it
- *     needs, if they are known
+ * @param needs for each broken promise, by the name of its checker, what became of it in runs without some faults
+ * @param selected the finding that answers the scenario's question; null before a report has chosen one
  */
 public record Judged(
         Scenario.Variant variant,
@@ -58,19 +62,32 @@ public record Judged(
         List<Met> expectations,
         @Nullable Blame blame,
         Odds odds,
-        Map<String, Causes> needs) {
+        Map<String, Causes> needs,
+        @Nullable Finding selected) {
     /** The promises whose violations clients can see. These always have a story. */
     private static final List<String> EXPLAINED = List.of(
             "linearizable", "monotonic-reads", "durability", "mutual-exclusion", NoExceptions.NAME);
 
-    private static final String DURABILITY = "durability";
-
     /** The stories that were found so far, since answer, picture and transcript all ask for the same ones. */
-    private static final Question<Map<StoryKey, List<Claim>>> STORIES =
+    private static final Question<Map<Verdict, List<Claim>>> STORIES =
             run -> new ConcurrentHashMap<>();
 
-    private record StoryKey(
-            String subject, Verdict verdict, @Nullable Causes causes) {}
+    private static final Question<Map<Verdict, Violation>> VIOLATIONS =
+            run -> new ConcurrentHashMap<>();
+
+    /** A result that is in no report yet. */
+    public Judged(
+            Scenario.Variant variant,
+            Run run,
+            Dossier dossier,
+            List<Finding> findings,
+            List<Measured> measures,
+            List<Met> expectations,
+            @Nullable Blame blame,
+            Odds odds,
+            Map<String, Causes> needs) {
+        this(variant, run, dossier, findings, measures, expectations, blame, odds, needs, null);
+    }
 
     /** A result without blame, odds and needs. */
     public Judged(
@@ -142,25 +159,87 @@ public record Judged(
     /** This result with a more complete run. */
     public Judged with(Run more) {
         return new Judged(
-                variant, more, dossier, findings, measures, expectations, blame, odds, needs);
+                variant,
+                more,
+                dossier,
+                findings,
+                measures,
+                expectations,
+                blame,
+                odds,
+                needs,
+                selected);
     }
 
     /** This result with the faults that the violation needs. */
     public Judged with(Blame found) {
         return new Judged(
-                variant, run, dossier, findings, measures, expectations, found, odds, needs);
+                variant,
+                run,
+                dossier,
+                findings,
+                measures,
+                expectations,
+                found,
+                odds,
+                needs,
+                selected);
     }
 
     /** This result with the probability of the violation. */
     public Judged with(Odds found) {
         return new Judged(
-                variant, run, dossier, findings, measures, expectations, blame, found, needs);
+                variant,
+                run,
+                dossier,
+                findings,
+                measures,
+                expectations,
+                blame,
+                found,
+                needs,
+                selected);
     }
 
-    /** This result with the disturbances that each broken promise needs. */
+    /** This result with the finding that its terminal, page and slides show. */
+    public Judged showing(Finding finding) {
+        return new Judged(
+                variant,
+                run,
+                dossier,
+                findings,
+                measures,
+                expectations,
+                blame,
+                odds,
+                needs,
+                finding);
+    }
+
+    /** The finding that terminal, page and slides show. */
+    public Optional<Finding> shown() {
+        return Optional.ofNullable(selected).or(this::mostTelling);
+    }
+
+    /** What broke the promise of a finding. */
+    public Violation violation(Finding finding) {
+        return dossier.answer(VIOLATIONS)
+                .computeIfAbsent(finding.verdict(), verdict -> Violations.of(verdict, dossier));
+    }
+
+    /** This result with the runs without some faults. */
     public Judged with(Map<String, Causes> found) {
         return new Judged(
-                variant, run, dossier, findings, measures, expectations, blame, odds, found);
+                variant,
+                run,
+                dossier,
+                findings,
+                measures,
+                expectations,
+                blame,
+                odds,
+                found,
+                selected);
     }
 
     /**
@@ -247,22 +326,35 @@ public record Judged(
                         || IsolationChecker.judges(run.history()));
     }
 
-    /** The causes of the finding, as far as they are known. */
+    /** The runs without some faults, if any were made. */
     public Causes causes(Finding finding) {
-        return needs.getOrDefault(
-                finding.checker(), new Causes(List.of(), false, run::hadEffect, run::planned));
+        return needs.getOrDefault(finding.checker(), Causes.UNKNOWN);
     }
 
     /** The greatest violation of the promise, if the story is about the first one. */
     public Optional<Verdict.Evidence> largest(Finding finding) {
         return explains(finding)
-                ? LargestBreach.of(finding.verdict(), dossier).map(new Narrator(dossier)::sentence)
+                ? LargestBreach.of(finding.verdict(), violation(finding), dossier)
+                        .map(new Narrator(dossier)::sentence)
                 : Optional.empty();
     }
 
-    /** The story of the finding, step by step; empty if there is nothing to tell. */
+    /** The story of the finding, step by step, and then the results of other runs; empty if there is nothing to tell. */
     public List<Verdict.Evidence> story(Finding finding) {
-        return new Narrator(dossier).sentences(claims(finding));
+        List<Verdict.Evidence> steps = new Narrator(dossier).sentences(claims(finding));
+        String reruns = steps.isEmpty() ? "" : new RerunSentences(this, finding).all();
+        return reruns.isEmpty()
+                ? steps
+                : Stream.concat(
+                                steps.stream(),
+                                Stream.of(new Verdict.Evidence(
+                                        -1,
+                                        steps.stream()
+                                                .mapToLong(Verdict.Evidence::atNanos)
+                                                .max()
+                                                .orElse(0),
+                                        reruns)))
+                        .toList();
     }
 
     /**
@@ -271,7 +363,7 @@ public record Judged(
      */
     public List<Verdict.Evidence> chronicle() {
         if (explained().stream()
-                .anyMatch(finding -> Explanation.isAboutSessions(finding.checker(), dossier))) {
+                .anyMatch(finding -> Explanation.isAboutSessions(violation(finding), dossier))) {
             return List.of();
         }
         List<Verdict.Evidence> letters = ClockSteps.of(dossier);
@@ -283,11 +375,7 @@ public record Judged(
     /** The story as data. */
     public List<Claim> claims(Finding finding) {
         return dossier.answer(STORIES)
-                .computeIfAbsent(
-                        new StoryKey(
-                                finding.checker(), finding.verdict(), needs.get(finding.checker())),
-                        key -> Explanation.of(
-                                key.subject(), key.verdict(), dossier, causes(finding)));
+                .computeIfAbsent(finding.verdict(), verdict -> Explanation.of(verdict, dossier));
     }
 
     public boolean met() {
@@ -351,16 +439,11 @@ public record Judged(
                 : Optional.empty();
     }
 
-    /** The operation with the wrong result: the last read of the proof, if it has one. */
+    /** The operation with the wrong result, or else the last one of the proof. */
     public Optional<Operation> wrong(Finding finding) {
-        List<Operation> proof = proof(finding);
-        if (finding.checker().equals(DURABILITY)) {
-            return proof.stream().findFirst(); // the others are further examples
-        }
-        return proof.stream()
-                .filter(Judged::tells)
-                .reduce((before, after) -> after)
-                .or(() -> proof.stream().reduce((before, after) -> after));
+        return violation(finding)
+                .wrong()
+                .or(() -> proof(finding).stream().reduce((before, after) -> after));
     }
 
     private static boolean tells(Operation operation) {

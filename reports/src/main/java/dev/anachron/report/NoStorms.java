@@ -5,6 +5,7 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.trace.Storm;
 
@@ -63,8 +64,12 @@ public final class NoStorms extends AbstractChecker {
         return storm == null
                 ? Verdict.valid("The run did not end in a storm.")
                 : Verdict.invalid(
-                        storm.sentence(),
-                        List.of(new Verdict.Evidence(
-                                -1, storm.fromNanos(), storm.sentence(), List.of(storm.node()))));
+                                storm.sentence(),
+                                List.of(new Verdict.Evidence(
+                                        -1,
+                                        storm.fromNanos(),
+                                        storm.sentence(),
+                                        List.of(storm.node()))))
+                        .with(Violation.Plain.STORM);
     }
 }

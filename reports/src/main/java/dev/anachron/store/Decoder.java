@@ -30,6 +30,9 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +40,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the events that an {@link Encoder} wrote. */
 final class Decoder {
@@ -76,7 +78,8 @@ final class Decoder {
                         input(),
                         cause());
             }
-            case SAVED -> new TraceEvent.Saved(nowNanos, in.party(), in.recorded(""), cause());
+            case SAVED ->
+                new TraceEvent.Saved(nowNanos, in.party(), in.recorded(""), cause(), in.signed());
             case INVOKED -> invoked();
             case COMPLETED -> completed();
             case PROCESS ->

@@ -23,10 +23,12 @@ import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceSink;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes events in the format of {@link Layout}. An event takes tens of nanoseconds, and no new
@@ -72,6 +74,7 @@ final class Encoder implements TraceSink {
             party(saved.node());
             tokens.write(saved.durable());
             cause(saved);
+            out.signed(saved.flushNanos());
         } else if (event instanceof TraceEvent.Invoked invoked) {
             head(INVOKED, 0, event);
             out.signed(invoked.operation());

@@ -13,11 +13,13 @@ import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
 import dev.anachron.scenario.Sentence.Words;
 import dev.anachron.scenario.Told;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 /** The answer to the question, word for word. */
 class ReplyTest {
@@ -38,8 +40,8 @@ class ReplyTest {
     @Test
     void withoutAnAuthorTheStoryAnswers() {
         assertThat(SampleReport.PAGE.answer())
-                .startsWith("In ‘local’, c1 read ")
-                .contains(", because ")
+                .startsWith("In ‘local’, c1 got an old answer: ")
+                .contains("n1 still believed that it led term 1")
                 .endsWith(
                         "161 reads returned an old value, against none in ‘read-index’ and 161 in ‘lease-drift’.");
         assertThat(SampleReport.PAGE.subject().name()).isEqualTo("stale-reads");
@@ -63,7 +65,7 @@ class ReplyTest {
                 .isEqualTo("Yes. n1 told c1 an old value 161 times.");
         assertThat(reply(with(report, 0, unmet(report.variants().get(0))), CAUSE, REMEDY)
                         .text())
-                .startsWith("Yes. In ‘local’, c1 read");
+                .startsWith("Yes. In ‘local’, c1 got an old answer:");
     }
 
     @Test

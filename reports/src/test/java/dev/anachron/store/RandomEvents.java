@@ -98,7 +98,9 @@ final class RandomEvents {
                         saying(3),
                         random.nextInt(),
                         random.nextInt());
-            case 4 -> new TraceEvent.Saved(nowNanos, party(), saying(3), random.nextInt());
+            case 4 ->
+                new TraceEvent.Saved(
+                        nowNanos, party(), saying(3), random.nextInt(), random.nextInt());
             case 5 ->
                 new TraceEvent.Invoked(nowNanos, operation(), party(), command(), random.nextInt());
             case 6 ->

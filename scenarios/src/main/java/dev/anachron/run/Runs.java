@@ -6,6 +6,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
 import dev.anachron.page.HighlightSelector;
 import dev.anachron.page.PageView;
+import dev.anachron.page.ReportSummary;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -170,7 +171,9 @@ public final class Runs {
                 made.version(),
                 made.command(),
                 made.commandOfAll(),
-                variants,
+                variants.stream()
+                        .map(one -> ReportSummary.focused(one, scenario))
+                        .toList(),
                 List.of(),
                 made.jars());
     }

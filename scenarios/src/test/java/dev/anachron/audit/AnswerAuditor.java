@@ -47,6 +47,15 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
             return isLate(late);
         } else if (claim instanceof Conclusion.Diverged diverged) {
             return isDiverged(diverged, diverged.other());
+        } else if (claim instanceof Conclusion.ShortSum sum) {
+            return atItsEnd
+                    && operation.value() instanceof Value.Int shown
+                    && shown.number() < sum.least()
+                    && sum.least()
+                            == changes()
+                                    .filter(one -> one.ok() && one.precedes(operation))
+                                    .mapToLong(one -> ((Command.Add) one.command()).delta())
+                                    .sum();
         } else if (claim instanceof Conclusion.Altered) {
             return atItsEnd && isAltered(auditor.trace);
         } else if (claim instanceof Conclusion.Unwritten) {

@@ -2,7 +2,7 @@ package dev.anachron.audit;
 
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Waits;
+import dev.anachron.check.Violations;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -21,8 +21,10 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
-import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.stream.Stream;
 
 /** Compares each claim of a story with the trace and the history, and knows nothing of how stories are found. */
 final class Auditor {
@@ -39,27 +41,16 @@ final class Auditor {
     static Auditor of(Claim claim, Finding finding, Dossier run) {
         if (claim instanceof Conclusion.Stalest
                 || claim instanceof Conclusion.Furthest
-                || claim instanceof Conclusion.Cause
-                || claim instanceof Conclusion.LostDuring
                 || claim instanceof Step.ForeignMarker
                 || claim instanceof NodeClaim.Traffic
                 || IsolationChecker.judges(run.history())) {
             return new Auditor(run);
-        } else if (Waits.isAbout(finding.checker())) {
-            return new Auditor(Waits.worstPart(finding.checker(), run));
         }
-        // The verdict on a number does not say from which shard its example is.
-        boolean anyShard = run.parts().size() > 1
-                && finding.verdict().evidence().stream()
-                        .allMatch(one -> one.operation() < 0 && one.parties().isEmpty());
-        return run.parts().stream()
-                .map(Auditor::new)
-                .filter(part -> anyShard && part.isTrue(claim))
-                .findFirst()
-                .orElse(new Auditor(run.part(finding.verdict())));
+        return new Auditor(
+                Violations.part(Violations.of(finding.verdict(), run), finding.verdict(), run));
     }
 
-    /** Whether it was so. Other runs decide about a {@link Conclusion.Cause}: see {@link CauseAuditor}. */
+    /** Whether it was so.  */
     boolean isTrue(Claim claim) {
         if (claim.atNanos() < 0
                 || claim.atNanos() > trace.endNanos()
@@ -75,6 +66,13 @@ final class Auditor {
             return new GeneralsAuditor(this).isTrue(one);
         } else if (claim instanceof NodeClaim one) {
             return new NodeAuditor(this).isTrue(one);
+        } else if (claim instanceof Copy.Overlap sets) {
+            return isTrue(sets.write())
+                    && isTrue(sets.read())
+                    && sets.write()
+                            .write()
+                            .version()
+                            .equals(sets.read().change().version());
         } else if (claim instanceof Copy copy) {
             return new CopyAuditor(this).isTrue(copy);
         } else if (claim instanceof ConsensusClaim one) {
@@ -84,11 +82,7 @@ final class Auditor {
         } else if (claim instanceof OutageClaim one) {
             return new OutageAuditor(this).isTrue(one);
         } else if (claim instanceof Path path) {
-            return new PathAuditor(trace).isTrue(path)
-                    && (!(path instanceof Path.Waited waited)
-                            || waited.spells().stream()
-                                    .allMatch(
-                                            spell -> new WaitAuditor(trace).lasted(spell, waited)));
+            return new PathAuditor(trace).isTrue(path);
         }
         return new ConclusionAuditor(this).isTrue((Conclusion) claim);
     }

@@ -2,8 +2,9 @@ package dev.anachron.audit;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
+import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.engine.Simulation;
-import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Causes;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
@@ -20,29 +21,19 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Checks the cause that a story names, with runs of its own. */
+/** Checks what is said about runs without some faults, with runs of its own. */
 record CauseAuditor(Judged judged, Finding finding) {
-    /** Each way is enough; and if it is the only one, the run is no longer the same violation without one of its faults. */
-    boolean isTrue(Conclusion.Cause cause) {
-        if (cause.complete() && !judged.causes(finding).complete()) {
-            return false; // no search has excluded other ways
-        }
-        for (Conclusion.Cause.Way way : cause.ways()) {
-            List<Integer> faults =
-                    way.faults().stream().map(judged.run()::planned).toList();
-            if (broken(faults::contains, way.clocks()::contains).isEmpty()) {
-                return false;
-            }
-            boolean isOnly = cause.complete() && cause.ways().size() == 1;
-            if (isOnly
-                    && faults.stream()
-                            .anyMatch(left -> broken(fault -> fault != left, node -> true)
-                                    .filter(finding::equals)
-                                    .isPresent())) {
-                return false;
-            }
-        }
-        return true;
+    boolean isTrue(Causes.Rerun rerun) {
+        List<Integer> omitted =
+                rerun.faults().stream().map(judged.run()::planned).toList();
+        List<Integer> struck =
+                judged.run().faults().stream().map(FaultReport::planned).toList();
+        return rerun.status() == Verdict.Status.UNKNOWN
+                || broken(
+                                        fault -> struck.contains(fault) && !omitted.contains(fault),
+                                        node -> !rerun.clocks().contains(node))
+                                .isPresent()
+                        == (rerun.status() == Verdict.Status.INVALID);
     }
 
     /** The finding of a run with some faults and wrong clocks; empty if its promise holds there. */
@@ -69,7 +60,9 @@ record CauseAuditor(Judged judged, Finding finding) {
                 IntStream.range(0, setup.faults().size())
                         .filter(kept)
                         .mapToObj(setup.faults()::get)
-                        .toList());
+                        .toList(),
+                setup.finalReads(),
+                setup.measuring());
         Judged other = Judgement.check(List.of(new Simulated(
                         judged.variant(), Simulation.run(fewer, judged.run().seed()))))
                 .get(0);

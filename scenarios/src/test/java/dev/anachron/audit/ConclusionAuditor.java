@@ -1,7 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.check.Change;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
@@ -26,10 +26,7 @@ final class ConclusionAuditor {
     boolean isTrue(Conclusion claim) {
         if (claim instanceof Claim.OfOperation one) {
             return new AnswerAuditor(auditor, one.operation()).isTrue(claim);
-        } else if (claim instanceof Conclusion.Cause cause) {
-            return cause.ways().stream()
-                    .flatMap(way -> way.faults().stream())
-                    .allMatch(auditor::isInTrace);
+
         } else if (claim instanceof Conclusion.Lost lost) {
             return isLost(lost);
         } else if (claim instanceof Conclusion.Broken broken) {

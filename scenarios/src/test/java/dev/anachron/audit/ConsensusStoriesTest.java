@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Stories of logs, votes and ballots name the decision that went wrong, and a diagram shows it. */
 @Tag("long")
@@ -35,9 +37,9 @@ class ConsensusStoriesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            paxos-own-value                | agreement                 | n1's Promise reported a's write x=1 as accepted, but n3 proposed another value
-            pbft-no-certs                  | agreement                 | n1's ViewChange left out c2's write x=1 & n2 used that instance again
-            zab-no-trunc                   | state-machine-safety      | n3 kept an entry of the old epoch 1 & x=1 of epoch 2, and c3's write x=1 of epoch 1
+            paxos-own-value                | agreement                 | n1's Promise told n3 that n1 had accepted a's write x=1 & n3 proposed b's write x=2
+            pbft-no-certs                  | agreement                 | n1's ViewChange did not tell n2 that n1 had accepted c2's write x=1 & n2 proposed c2's read x for instance 1
+            zab-no-trunc                   | state-machine-safety      | n3 kept its old entry 1@1 & x=1 of epoch 2, and c3's write x=1 of epoch 1
             single-member                  | durability                | n1 acknowledged app's write x=101 before saving it
             rollback                       | durability                | its disk no longer had it & set back
             shorter-log                    | leader-completeness       | n2 voted for n3, whose log was behind & n3 became leader
@@ -46,7 +48,7 @@ class ConsensusStoriesTest {
             paxos-execute-past-gaps        | state-machine-safety      | although index 1 was next
             raft-accept-stale-term         | acknowledged-entries-stay | that message was of an earlier term
             raft-acknowledge-before-saving | acknowledged-entries-stay | lost it in its crash & n2 crashed.
-            raft-commit-old-term           | committed-in-own-term     | an entry of the old term 1 by counting its 2 copies
+            raft-commit-old-term           | committed-in-own-term     | without committing an entry of its own term 4
             raft-count-repeated-votes      | elected-by-quorum         | n3 counted n2's VoteReply a second time
             raft-discard-newer-entries     | leader-append-only        | when it took a snapshot
             zab-no-discovery               | election-safety           | n3 took the epoch after its own last one
@@ -64,14 +66,14 @@ class ConsensusStoriesTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            figure-eight       | commit-old-term           | leader-completeness | by counting its 3 copies, and n5 took over without it
-            forgotten-vote     | forget-vote               | election-safety     | n2 forgot its vote in a restart
-            two-configurations | change-before-own-commit  | leader-completeness | two quorums had no node in common
-            retried-command    | snapshot-without-sessions | linearizable        | that the snapshot already included
-            when-chosen        | forget-promise            | agreement           | n2 promised ballot 13, forgot that in a restart
+            figure-eight       | commit-old-term           | leader-completeness | without committing an entry of its own term 9
+            forgotten-vote     | forget-vote               | election-safety     | in that term before its restart
+            two-configurations | change-before-own-commit  | leader-completeness | n2 took n2, n3 and n4 for the members
+            retried-command    | snapshot-without-sessions | linearizable        | but it executed that request again
+            when-chosen        | forget-promise            | agreement           | below ballot 13 at 0.320 s, before its restart
             when-chosen        | count-refusals            | agreement           | although it was a refusal
             when-chosen        | reuse-ballot              | durability          | which it had already used before its restart
-            five-acceptors     | mix-ballots               | agreement           | no majority had accepted in one ballot
+            five-acceptors     | mix-ballots               | agreement           | a late answer to an earlier request
             half-a-cluster     | half-is-a-majority        | election-safety     | exactly half of the votes
             forgotten-members  | snapshot-without-members  | leader-completeness | its snapshot kept no changes of members
             joint-consensus    | in-one-step               | leader-completeness | several members in one step
@@ -103,7 +105,10 @@ class ConsensusStoriesTest {
                 .orElseGet(() -> new Judged.Finding(promise, "", judged.verdict(promise))));
         Narrator narrator = new Narrator(judged.dossier());
 
-        assertThat(narrator.cause(story).orElse("")
+        assertThat(narrator.paragraph(Stream.concat(
+                                        ShortAnswer.outcome(story).stream(),
+                                        ShortAnswer.reasons(story).stream())
+                                .toList())
                         + narrator.sentences(story).stream().map(Evidence::text).toList())
                 .containsSubsequence(said.split(" & "));
         assertThat(story)

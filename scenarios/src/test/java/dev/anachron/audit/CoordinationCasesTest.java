@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -35,23 +36,23 @@ class CoordinationCasesTest {
 
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        held-write           | lost-updates           | lease expired after 400 ms, before its write arrived
+        held-write           | lost-updates           | the lease of ann had expired
         fenced-write         | refused-writes         | it had already seen token 3
-        short-lease          | mutual-exclusion       | lease expired after 100 ms, before it wrote
-        clock-ends-lease     | mutual-exclusion       | 3 s ahead when it ended ann's lease, and the storage n2 checked no tokens
-        late-release         | mutual-exclusion       | ann's release with another token freed bob's lock
-        forgotten-lock       | linearizable           | had forgotten that ann held the lock
-        lead-when-told       | mutual-exclusion       | without checking that it was first
-        herd                 | woken-at-once          | c2, c3 and c4 watched the same node
+        short-lease          | mutual-exclusion       | 204 ms after it had lost the lock
+        clock-ends-lease     | mutual-exclusion       | the clock of n1 was 3 s ahead
+        late-release         | mutual-exclusion       | a release from ann with token 1, and freed the lock that bob had
+        forgotten-lock       | linearizable           | after its restart locks gave the lock away
+        lead-when-told       | mutual-exclusion       | did not list the nodes again
+        herd                 | woken-at-once          | c2, c3 and c4 were all told
         hasty-leader         | session-lifetime       | it had led for only 50 ms
         fast-leader-clock    | session-lifetime       | it had heard of c1 only 288 ms before
-        server-behind        | single-system-image    | zk1 served c3 although it was behind
+        server-behind        | single-system-image    | zk1 answered c3 from the state after entry 6
         paused-holder        | unavailable-for        | until its session time-out of 500 ms
         create-again         | unavailable-for        | c2 created a second node
         forget-release       | unavailable-for        | c1 regarded the lock as released
         watch-once           | linearizable           | had last read without a watch
         count-events         | stale-reads            | did not put the service's last answer into its copy
-        three-generals       | agreement              | 1 of the 3 generals (n3) altered
+        three-generals       | agreement              | 1 of the 3 generals altered
         obedient-generals    | agreement              | against the majority of its reports
         short-round          | agreement              | only after its time for waiting was over
         two-of-five-generals | agreement              | fewer than a third
@@ -60,7 +61,7 @@ class CoordinationCasesTest {
         one-counter          | strong-clock-condition | a single counter
         left-behind          | behind-for             | from n1 to n3 were lost
         same-id              | unique-ids             | n2 had heard from no other node
-        exception            | no-exceptions          | threw IllegalStateException
+        exception            | no-exceptions          | IllegalStateException in Careless.java
         ping-pong            | no-storms              | led to the message Ping at n2 again
         """)
     void aStoryIsTrueAndNamesTheMechanism(String name, String subject, String cause)
@@ -72,7 +73,12 @@ class CoordinationCasesTest {
         assertThat(story)
                 .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
         assertThat(new Narrator(judged.dossier()).outcome(story)).isPresent();
-        assertThat(new Narrator(judged.dossier()).cause(story).orElse("")).contains(cause);
+        assertThat(new Narrator(judged.dossier())
+                        .paragraph(Stream.concat(
+                                        ShortAnswer.outcome(story).stream(),
+                                        ShortAnswer.reasons(story).stream())
+                                .toList()))
+                .contains(cause);
     }
 
     @Test

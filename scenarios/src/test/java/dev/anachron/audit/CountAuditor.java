@@ -2,7 +2,6 @@ package dev.anachron.audit;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
@@ -10,7 +9,6 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
@@ -24,8 +22,7 @@ record CountAuditor(Auditor auditor) {
             Conclusion.Empty.class,
             Conclusion.Stormed.class,
             Conclusion.Stalest.class,
-            Conclusion.Furthest.class,
-            Conclusion.LostDuring.class);
+            Conclusion.Furthest.class);
 
     boolean isTrue(Claim claim) {
         if (claim instanceof Conclusion.SharedLock shared) {
@@ -46,20 +43,6 @@ record CountAuditor(Auditor auditor) {
             return auditor.isInHistory(furthest.before())
                     && furthest.before().client().equals(furthest.operation().client())
                     && furthest.before().returnedNanos() <= furthest.operation().invokedNanos();
-        } else if (claim instanceof Conclusion.LostDuring most) {
-            List<Operation> lost = Durability.lost(auditor.run);
-            return auditor.happened(most.strike(), claim)
-                    && most.total() == lost.size()
-                    && most.count()
-                            == lost.stream()
-                                    .filter(one -> one.returnedNanos() >= most.atNanos()
-                                            && one.returnedNanos() <= most.endNanos())
-                                    .count()
-                    && auditor.trace
-                            .of(FaultChanged.class)
-                            .anyMatch(end -> !end.began()
-                                    && end.fault() == most.strike().fault()
-                                    && end.atNanos() == most.endNanos());
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

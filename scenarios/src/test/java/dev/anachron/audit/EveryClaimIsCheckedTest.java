@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Dossier;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.library.Library;
@@ -17,7 +16,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
-import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 
 import org.jspecify.annotations.Nullable;
@@ -64,9 +62,6 @@ class EveryClaimIsCheckedTest {
 
     /** Auditors read the trace many times, so longer runs are left out. */
     private static final long EVENTS_AT_MOST = 12_000;
-
-    /** Only for short histories are the causes sought, which takes more runs and checks. */
-    private static final int OPERATIONS_WITH_CAUSES = 30;
 
     private static final long BUDGET = 2_000;
 
@@ -139,10 +134,7 @@ class EveryClaimIsCheckedTest {
     }
 
     private void sample(Sample sample) {
-        Judged judged = Judgement.within(BUDGET, sample.simulated());
-        Judged told = judged.run().history().operations().size() <= OPERATIONS_WITH_CAUSES
-                ? StoryCauses.of(judged)
-                : judged;
+        Judged told = Judgement.within(BUDGET, sample.simulated());
         Map<Class<?>, Integer> tried = new HashMap<>();
         Stream.concat(told.explained().stream(), told.limits().stream())
                 .distinct()
@@ -153,18 +145,14 @@ class EveryClaimIsCheckedTest {
         Dossier run = name.startsWith(WITHOUT_JOURNAL)
                 ? new Dossier(judged.run().history(), judged.run().trace().withJournal(List.of()))
                 : judged.dossier();
-        for (Claim claim : within(Explanation.of(
-                        finding.checker(), finding.verdict(), run, judged.causes(finding)))
-                .toList()) {
+        for (Claim claim : within(Explanation.of(finding.verdict(), run)).toList()) {
             Class<?> kind = claim.getClass();
             List<RecordComponent> open = unchecked.get(kind);
             if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_RUN) {
                 continue;
             }
             Auditor auditor = Auditor.of(claim, finding, run);
-            Predicate<Claim> isTrue = one -> auditor.isTrue(one)
-                    && (!(one instanceof Conclusion.Cause cause)
-                            || new CauseAuditor(judged, finding).isTrue(cause));
+            Predicate<Claim> isTrue = auditor::isTrue;
             if (isTrue.test(claim)) {
                 sampled.add(kind);
                 open.removeIf(component -> Falsifier.falsified(claim, component)

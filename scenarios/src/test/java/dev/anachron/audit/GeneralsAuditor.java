@@ -17,6 +17,10 @@ record GeneralsAuditor(Auditor auditor) {
     boolean isTrue(GeneralsClaim claim) {
         if (claim instanceof GeneralsClaim.Passed passed) {
             return wasPassed(passed);
+        } else if (claim instanceof GeneralsClaim.Traitors some) {
+            return some.generals() == auditor.run.shard().nodes().size()
+                    && 3 * some.count() >= some.generals()
+                    && some.count() <= auditor.trace.aftermath().liars().size();
         } else if (claim instanceof GeneralsClaim.Decided decided) {
             return wasDecided(
                     decided,

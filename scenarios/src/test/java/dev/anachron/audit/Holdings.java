@@ -5,7 +5,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Clocks;

@@ -1,5 +1,6 @@
 package dev.anachron.audit;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.spi.Fact;
@@ -42,6 +43,17 @@ record NodeAuditor(Auditor auditor) {
                                     && auditor.run.shard().nodes().contains(one.from())
                                     && one.atNanos() >= unreached.earlier().invokedNanos()
                                     && one.atNanos() <= claim.atNanos());
+        } else if (claim instanceof NodeClaim.Unread unread) {
+            return auditor.isInHistory(unread.other())
+                    && claim.atNanos() == unread.operation().invokedNanos()
+                    && unread.other().command() instanceof Command.Write other
+                    && auditor.run
+                            .history()
+                            .reads()
+                            .filter(read ->
+                                    read.client().equals(unread.operation().client())
+                                            && read.precedes(unread.operation()))
+                            .noneMatch(read -> read.value().equals(other.value()));
         } else if (claim instanceof NodeClaim.SameId same) {
             return auditor.isInHistory(same.earlier())
                     && !same.earlier().equals(same.operation())

@@ -8,7 +8,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.compat.Pair;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.generated.Document;
 import dev.anachron.generated.ScenarioGenerator;
@@ -17,41 +17,37 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
-import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /**
- * What a story says is so, and its conclusion names the faults that {@code blame} finds. {@code -Danachron.stories=2000}
+ * What a story says is so, and so is what follows it about other runs. {@code -Danachron.stories=2000}
  * audits that many generated runs with a story, and every scenario of the catalogue.
  */
 @Tag("slow")
 class StoriesAreTrueTest {
-    /** With fewer, two or three runs would decide whether 95 % agree. */
+
     private static final int RUNS = Integer.getInteger("anachron.stories", 160);
 
     private static final int ALL = 2_000;
     private static final int EXAMPLES = 40;
-    private static final double AGREEING = 0.95;
+
     /** The steps of a checker's search. With the usual budget one hard history takes as long as thousands of others. */
     private static final long BUDGET = 10_000;
 
@@ -69,9 +65,8 @@ class StoriesAreTrueTest {
     private final Map<String, Integer> kinds = new TreeMap<>();
     private final Map<String, Integer> protocols = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
-    private final List<String> otherFaults = new ArrayList<>();
+
     private int runs;
-    private int compared;
 
     @Tag("long")
     @Test
@@ -87,13 +82,10 @@ class StoriesAreTrueTest {
             }
         }
         System.out.println(
-                refused + " refused, " + runs + " runs " + protocols + "; claims " + kinds + "; "
-                        + (compared - otherFaults.size()) + " of " + compared
-                        + " name the faults of blame");
+                refused + " refused, " + runs + " runs " + protocols + "; claims " + kinds);
 
         assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
-        assertThat(otherFaults).hasSizeLessThanOrEqualTo((int) ((1 - AGREEING) * compared));
     }
 
     @Test
@@ -113,8 +105,8 @@ class StoriesAreTrueTest {
     /** No code that tells stories knows this protocol, and it gives no reasons. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        true;  partition: [[n1, c1], [n2, c2]]; durability;      Copy message from n1 to n2 was lost in the partition & was lost: c1 had been told & The cause is the partition
-        false; pause: n2;                       unavailable-for; was paused & got no answer & The cause is the pause
+        true;  partition: [[n1, c1], [n2, c2]]; durability;      Copy message from n1 to n2 was lost in the partition & was lost: c1 had been told & Without the partition
+        false; pause: n2;                       unavailable-for; was paused & got no answer & Without the pause
         """)
     void ofAProtocolFromOutside(boolean earlyAck, String fault, String subject, String said)
             throws InvalidScenarioException {
@@ -205,7 +197,10 @@ class StoriesAreTrueTest {
             runs++;
             protocols.merge(variant.setup().cluster().protocol().name(), 1, Integer::sum);
             if (withCauses && !judged.run().faults().isEmpty()) {
-                compare(name, told, findings.get(findings.size() - 1));
+                Finding last = findings.get(findings.size() - 1);
+                assertThat(StoryBuilder.last(told.causes(last).reruns(), 1))
+                        .as(name)
+                        .allMatch(new CauseAuditor(told, last)::isTrue);
             }
         }
         return told;
@@ -215,36 +210,17 @@ class StoriesAreTrueTest {
         Dossier run = judged.dossier();
         Narrator narrator = new Narrator(run);
         assertThat(narrator.outcome(judged.claims(finding))).as(name).isNotEqualTo(Optional.of(""));
-        assertThat(narrator.cause(judged.claims(finding))).as(name).isNotEqualTo(Optional.of(""));
+        Judged unasked =
+                new Judged(judged.variant(), judged.run(), List.of(), List.of(), List.of());
+        assertThat(unasked.claims(finding).stream().map(Claim::atNanos))
+                .as(name + " without expectations and other runs")
+                .isEqualTo(judged.claims(finding).stream().map(Claim::atNanos).toList());
         for (Claim claim : judged.claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
             String sentence = narrator.sentence(claim).text();
-            if (!Auditor.of(claim, finding, run).isTrue(claim)
-                    || (claim instanceof Conclusion.Cause cause
-                            && !new CauseAuditor(judged, finding).isTrue(cause))) {
+            if (!Auditor.of(claim, finding, run).isTrue(claim)) {
                 wrong.add(name + ": " + SimTime.moment(claim.atNanos()) + " " + sentence);
             }
-        }
-    }
-
-    private void compare(String name, Judged judged, Finding finding) {
-        Set<Integer> named = new TreeSet<>();
-        for (Claim claim : judged.claims(finding)) {
-            if (claim instanceof Conclusion.Cause cause) {
-                cause.ways()
-                        .forEach(way -> way.faults()
-                                .forEach(strike -> named.add(judged.run().planned(strike))));
-            }
-        }
-        Blame blame = Objects.requireNonNull(Blaming.of(judged, finding).blame());
-        Set<Integer> needed = IntStream.range(0, blame.suspects().size())
-                .filter(suspect ->
-                        blame.needs(suspect) && blame.report(suspect) != Blame.Suspect.NO_REPORT)
-                .mapToObj(suspect -> blame.suspects().get(suspect).fault().planned())
-                .collect(Collectors.toCollection(TreeSet::new));
-        compared++;
-        if (!named.equals(needed)) {
-            otherFaults.add(name + " names " + named + ", blame " + needed);
         }
     }
 }

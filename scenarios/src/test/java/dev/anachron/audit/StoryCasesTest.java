@@ -3,11 +3,17 @@ package dev.anachron.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.page.ReportSummary;
+import dev.anachron.picture.view.chart.Decisive;
+import dev.anachron.report.Report;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.scenario.Scenario;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** Small scenarios, with what their stories have to say and what they must not say. */
 @Tag("long")
@@ -29,32 +41,46 @@ class StoryCasesTest {
         still-has-it            |   | n1 lost power. & its disk did not have write x=1 & no node has it          | still has it
         forgot-not-concurrent   |   | When n1 started again, its disk did not have add likes=5.                  | each was answered
         power-cut-told-as-crash |   | n1 lost power. & T1's write x=110 was lost after the commit             | crashed
-        outage-sleeping-voter   |   | n3 refused the RequestVote of n2 (its own log was more up to date          | had no majority
-        story-no-clock          |   | The wall clock of q jumped back by 200 ms. & The cause is the clock fault  | not known
+        outage-sleeping-voter   |   | n3 refused (its own log was more up to date          | had no majority
+        story-no-clock          |   | The wall clock of q jumped back by 200 ms. & Without the clock fault  | not known
         story-no-invalidate     |   | One Invalidate message from origin to near was lost in the partition.      | not known
         names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 (c1)
-        paused-nodes-hear       |   | (n2 and n3) were paused, which left no majority & The cause is the pause              | hearing
-        nemesis-raft            | 9 | (n1 and n3) were paused, which left no majority & The cause is the pause              | hearing
-        nemesis-raft            | 7 | VoteReply messages from n1 and n2 to n3 were held back & The cause is the jam             | did not stand
-        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | no node led for 3
+        paused-nodes-hear       |   | because n2 and n3 were paused & Without the pause              | hearing
+        nemesis-raft            | 9 | n1 and n3 were paused & Without the pause              | hearing
+        nemesis-raft            | 7 | had not answered after & Without the jam             | did not stand
+        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led for 3
         discovery               |   | went to s1, which was paused & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
-        2pc-partition           |   | waited for n2 to execute a statement & The cause is the partition          | not known
+        2pc-partition           |   | waited for n2 to execute a statement & Without the partition          | not known
         cache-layers-stale      |   | why staleness.max is 4.18 s & Fetch messages from mid to origin were lost  | not known
-        watchers-down           |   | s1 and s2 paused. & a majority of the watchers & with s1 and s2 paused | not known
+        watchers-down           |   | s1 and s2 paused. & a majority of the watchers & s1 and s2 were paused | not known
         nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
-        nemesis-quorum          | 8 | c1 had asked only n1, but n1 was down & and then gave up                    | does not show why
+        nemesis-quorum          | 8 | c1 asked n1: n1 was down & c1 gave up                    | does not show why
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
-        long-after-a-failover   |   | The causes are the disk fault at 1.000 s and the power cut at 1.200 s      | not known
-        short-outage            |   | So c2 got no answer for 253 ms & no node led                                | not known
+        long-after-a-failover   |   | the disk fault at 1.000 s & the power cut at 1.200 s      | not known
+        short-outage            |   | So c2 got no answer for 253 ms & No node led                                | not known
         late-writer             |   | So c1 wrote while c2 held the lock.                                        | both wrote
             patient-deadlock        |   | So there was a deadlock & before a client gave up | n1 waited
         acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
-        paxos-without-leader    |   | each waited & for a majority of the acceptors to choose the command          | no node led
-        impatient-client        |   | a round trip of 40 ms was longer than the time-out of c1                    | did not answer
-            altered-answer          |   | by an altered message & The cause is the corruption                        | n1 answered
-            hidden-crash            |   | (n2 and n3) were down or paused | , but n3 was paused
+        paxos-without-leader    |   | for a majority of the acceptors to choose the command          | No node led
+        impatient-client        |   | (40 ms on the network)                    | did not answer
+            altered-answer          |   | by an altered message & Without the corruption                        | n1 answered
+            hidden-crash            |   | because n2 was down, and n3 was paused | , but n3 was paused
             lost-put-not-told       |   | Put message from proxy to n3 was lost | Get message
+            without-any-fault       |   | 1 stale read instead of 2 | without any fault
+            redis-split             |   | n1 removed entry 45@1 & Its own additions alone come to | overwritten
+            rejoin                  |   | n1 stopped leading on n3's AppendReply, and became follower in term 9 | because
+            duel                    |   | n1 and n5 began a new ballot 271 times & higher ballot | No node led
+            read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
+            overlap-holds           |   | the read quorum (n1 and n3) overlapped in n1 | did not overlap
+            riak-siblings           |   | without having read ann's write | neither
+            slow-traitor            |   | with a time-out of at least 200 ms & 151 ms on the network | because
+            three-generals          |   | s brutus had got | not known
+            kept-but-missing        |   | although additions of 21 in all & r3 read likes = 20 from n3 & no acknowledged write was lost | missing in the end
+            repaired-and-read       |   | when they should have agreed | nothing repaired
+            no-further-request      |   | 1 ms on the network between c and n1 | no further request
+            far-leader              |   | 20 ms on the network between c and n4, 20 ms on the network between n1 and n4 | because
+            slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why
         """)
@@ -63,7 +89,9 @@ class StoryCasesTest {
                 ? ran("run", scenario, "--details", "--no-report")
                 : ran("run", scenario, "--details", "--no-report", "--seed", seed);
 
-        assertThat(ran.out()).contains(said.split(" & ")).doesNotContain(unsaid);
+        assertThat((ran.out() + ran.err()).replaceAll("\\s+", " "))
+                .contains(said.replaceAll(" +", " ").split(" & "))
+                .doesNotContain(unsaid);
     }
 
     @Test
@@ -78,7 +106,7 @@ class StoryCasesTest {
                 .out();
 
         assertThat(told.substring(told.indexOf("n1 crashed.")))
-                .contains("no node led")
+                .contains("No node led")
                 .doesNotContain("the leader");
     }
 
@@ -175,5 +203,35 @@ class StoryCasesTest {
         assertThat(Ran.of("check", CASES.resolve("counter-overlap.edn").toString())
                         .code())
                 .isZero();
+    }
+
+    @Test
+    void anItemThatIsThereTooOftenIsNamed() {
+        assertThat(Ran.of("check", CASES.resolve("repeated-append.edn").toString())
+                        .out())
+                .contains("1 was appended once, and is there 4 times");
+    }
+
+    @Test
+    void convergenceDoesNotPassOverReadsThatDiffer() {
+        assertThat(ran("run", "converged-apart", "--no-report", "--json").out())
+                .contains("only a change of unknown outcome can explain that");
+    }
+
+    @Test
+    void theSlidesShowTheIncidentOfTheAnswer() throws Exception {
+        Scenario scenario = ScenarioLoader.load(
+                        new Source(
+                                "two-subjects",
+                                Files.readString(CASES.resolve("two-subjects.yaml"))),
+                        Overrides.NONE)
+                .scenario();
+        Report report = Runs.report(
+                scenario, Simulation::run, Progress.NONE, judged -> judged, new Runs.Maker("", ""));
+        assertThat(new ReportSummary(report).answer().text()).contains("x=5702 was lost");
+        assertThat(Decisive.of(report.variants().get(0)).stream().map(Decisive::text))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("x=5702"),
+                        last -> assertThat(last).contains("gone from n1"));
     }
 }

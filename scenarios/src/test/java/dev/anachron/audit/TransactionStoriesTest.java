@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.transaction.TransactionStories;
 import dev.anachron.library.Library;
@@ -18,16 +19,19 @@ import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.stream.Stream;
 
 /** The stories of transactions are true, name their mechanism, and are drawn without overlaps. */
 @Tag("slow")
@@ -36,7 +40,7 @@ class TransactionStoriesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                cross-deadlock           | on different nodes                   | T1 (a) waited at q & T2 (b) waited at p & T2 (b) was aborted & a gave up on T1
+                cross-deadlock           | No node saw the whole cycle                   | T1 (a) waited at q & T2 (b) waited at p & T2 (b) was aborted & a gave up on T1
                 tx-short-locks           | released its read lock right after   | T1 (c2) began again, after 1 abort & T1 (c2) read a3=
                 clock-beyond-uncertainty | a clock that was 300 ms behind       | timestamp 0.806 s & respects real time
                 long-holder              | its own wait of 2 s                  | for the lock on x, which T1 held
@@ -52,9 +56,9 @@ class TransactionStoriesTest {
                 unchecked-append         | did not check for changes            | T2 missed T1's append of 2
                 split-snapshot           | no common snapshot                   | took a snapshot of q alone
                 coordinator-down         | the coordinator p had crashed        | to prepare & q voted & told q to abort
-                decision-cut-off         | the decision of p did not reach q    | p decided to commit
+                decision-cut-off         | decision of p did not reach q    | p decided to commit
                 orphaned-lock            | coordinator p, which had crashed     | q dropped T1
-                chain-of-waits           | T2 itself waited for the locks of T1 | So eve was blocked
+                chain-of-waits           | blocked for 1.5 s by the locks of T1 | So eve was blocked
                 own-wait                 | one of its own statements            | So ann waited 2 s
                 unflushed-half           | lost power before it had flushed     | another of its writes took effect
                 committed-twice          | had not logged its first decision    | committed twice
@@ -69,7 +73,12 @@ class TransactionStoriesTest {
         Judged judged = judged(name, 0, run -> run);
         List<Claim> story = judged.claims(judged.explained().get(0));
 
-        assertThat(new Narrator(judged.dossier()).cause(story).orElseThrow()).contains(cause);
+        assertThat(new Narrator(judged.dossier())
+                        .paragraph(Stream.concat(
+                                        ShortAnswer.outcome(story).stream(),
+                                        ShortAnswer.reasons(story).stream())
+                                .toList()))
+                .contains(cause);
         String told = audited(judged, story);
         assertThat(saidOnce.split(" & "))
                 .allSatisfy(words -> assertThat(told).containsOnlyOnce(words));

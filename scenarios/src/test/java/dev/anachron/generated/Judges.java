@@ -32,6 +32,7 @@ final class Judges {
             new AvailabilityJudge(),
             new ContradictionsJudge(),
             new PairsJudge(),
+            new StoriesJudge(),
             new ReplayJudge());
 
     /** A generated scenario has a few thousand events. One with this many is in a loop that takes no time. */

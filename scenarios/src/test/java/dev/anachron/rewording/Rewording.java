@@ -142,7 +142,8 @@ public final class Rewording {
                     old.number(),
                     old.cause());
         } else if (event instanceof Saved old) {
-            return new Saved(at, old.node(), new OtherText(old.durable()), old.cause());
+            return new Saved(
+                    at, old.node(), new OtherText(old.durable()), old.cause(), old.flushNanos());
         } else if (event instanceof Noted old) {
             return new Noted(at, old.node(), fact(old.fact()), old.cause());
         } else if (event instanceof FaultChanged old) {

@@ -9,12 +9,14 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.Trace;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The input of checkers: the history that the clients saw, and the trace of the run. Results that
@@ -182,6 +184,15 @@ public final class Dossier {
                 .filter(part -> verdict.evidence().stream().anyMatch(part::concerns))
                 .findFirst()
                 .orElse(parts().get(0));
+    }
+
+    /** The part with the object of an operation. */
+    public Dossier part(Operation operation) {
+        return trace.shards().divided()
+                ? parts().get(trace.shards()
+                        .all()
+                        .indexOf(trace.shards().of(operation.command().key())))
+                : this;
     }
 
     private boolean concerns(Evidence evidence) {

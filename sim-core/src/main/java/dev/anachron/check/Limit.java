@@ -37,9 +37,10 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
         String clause = MeasureSentences.clause(measure.name(), number, measure.unit(), run);
         String reason = Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
         return Verdict.invalid(
-                reason,
-                evidence.isEmpty()
-                        ? List.of(new Evidence(-1, run.trace().events().endNanos(), reason))
-                        : evidence);
+                        reason,
+                        evidence.isEmpty()
+                                ? List.of(new Evidence(-1, run.trace().events().endNanos(), reason))
+                                : evidence)
+                .with(new Violation.Exceeded(measure.name()));
     }
 }

@@ -24,4 +24,9 @@ public interface Measure {
 
     /** The number for a run; {@code NaN} if there is nothing to measure. */
     double measure(Dossier run);
+
+    /** One of the things that it counted, among the operations of these clients; empty for all clients. */
+    default Violation violation(Dossier run, String clients) {
+        return Violation.Plain.NONE;
+    }
 }

@@ -131,9 +131,9 @@ public final class MeasureSentences {
                     case "longest-queue" ->
                         "the longest queue at a node had " + Counts.of(count, "request");
                     case "lost-additions" ->
-                        some(count, "acknowledged addition") + was + "missing in the end";
+                        some(count, "acknowledged addition") + was + "missing in the last read";
                     case "lost-items" ->
-                        some(count, "acknowledged item") + was + "missing in the end";
+                        some(count, "acknowledged item") + was + "missing in the last read";
                     case "lost-updates" -> some(count, "update") + " under a lock" + was + "lost";
                     case "lost-writes" -> some(count, "acknowledged write") + was + "lost";
                     case "refused-writes" ->

@@ -4,12 +4,14 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a checker.
@@ -19,15 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param evidence the proof of an {@code INVALID}, in the order in which to read it
  * @param tested whether the run could have shown a breach at all; a {@code VALID} without this
  *     means nothing
- * @param largest the proof of the largest breach, if there are several and {@code evidence} proves
- *     another one
+ * @param largest the proof of the largest breach, if there are several and {@code evidence} proves another one
+ * @param violation what broke the promise; {@link Violations#of} adds the roles that a checker does not know
  */
 public record Verdict(
         Status status,
         String reason,
         List<Evidence> evidence,
         boolean tested,
-        List<Evidence> largest) {
+        List<Evidence> largest,
+        Violation violation) {
     /** A cluster may have hundreds of shards, with a reason each. */
     private static final int SHARDS_AT_MOST = 12;
 
@@ -37,6 +40,27 @@ public record Verdict(
     /** A verdict with one breach, or none. */
     public Verdict(Status status, String reason, List<Evidence> evidence, boolean tested) {
         this(status, reason, evidence, tested, List.of());
+    }
+
+    /** A verdict whose evidence says all. */
+    public Verdict(
+            Status status,
+            String reason,
+            List<Evidence> evidence,
+            boolean tested,
+            List<Evidence> largest) {
+        this(
+                status,
+                reason,
+                evidence,
+                tested,
+                largest,
+                status == Status.INVALID ? Violation.Plain.CONTRADICTION : Violation.Plain.NONE);
+    }
+
+    /** This verdict with its violation. */
+    public Verdict with(Violation found) {
+        return new Verdict(status, reason, evidence, tested, largest, found);
     }
 
     /** The three values; a later one outweighs an earlier one. */
@@ -157,7 +181,8 @@ public record Verdict(
                 more > 0 ? reasons + " The same verdict on " + more + " more shards." : reasons,
                 gravest.evidence,
                 gravest.tested,
-                gravest.largest);
+                gravest.largest,
+                gravest.violation);
     }
 
     public static Verdict invalid(String reason, List<Evidence> evidence) {

@@ -3,11 +3,15 @@ package dev.anachron.engine;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.network.Fate;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Disturbance.Effect;
 import dev.anachron.trace.JournalEntry;
 import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the causes that a run with a whole trace needs: the faults behind late messages, and the reasons and logs of nodes. */
 final class CauseRecorder {
@@ -71,7 +74,8 @@ final class CauseRecorder {
                 cause,
                 kind,
                 party,
-                clauses.computeIfAbsent(why.prose(), clause -> clause)));
+                clauses.computeIfAbsent(why.prose(), clause -> clause),
+                why instanceof AwaitedAnswers answers ? answers.needed().getAsInt() : 0));
     }
 
     void log(LogLine line) {

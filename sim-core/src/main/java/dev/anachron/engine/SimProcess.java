@@ -20,9 +20,11 @@ import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One process: it does one thing at a time. Work waits in a backlog; while the process is frozen,
@@ -87,6 +89,11 @@ final class SimProcess {
     private boolean writing;
 
     private boolean starting;
+
+    /** The length of the latest flush, and since when it has been stalled; -1 if it has not. */
+    private long lastFlushNanos;
+
+    private long stalledSinceNanos = -1;
     private final Job job;
 
     SimProcess(NodeId id, int index, SimClock clock, WorkTime workTime, Kernel kernel) {
@@ -511,7 +518,10 @@ final class SimProcess {
     private void takeTime(long handlerNanos, boolean flushes) {
         long flushNanos = flushes ? workTime.flushNanos() : 0;
         long workNanos = workTime.underFaults(SimTime.plus(handlerNanos, flushNanos));
-        kernel.load.works(index, workNanos, Math.min(workNanos, flushNanos));
+        lastFlushNanos = Math.min(workNanos, flushNanos);
+        stalledSinceNanos =
+                flushes && !stalledBy.isEmpty() ? loop.nowNanos() + workNanos - lastFlushNanos : -1;
+        kernel.load.works(index, workNanos, lastFlushNanos);
         // Messages that arrive at the same instant join a group even if its first handler takes no
         // time.
         boolean gathers = group != null && group.handlers.isEmpty();
@@ -525,6 +535,11 @@ final class SimProcess {
         } else {
             job.takes(workNanos);
         }
+    }
+
+    /** How long the flush took that has just ended. */
+    long flushedNanos() {
+        return stalledSinceNanos < 0 ? lastFlushNanos : loop.nowNanos() - stalledSinceNanos;
     }
 
     private void complete() {

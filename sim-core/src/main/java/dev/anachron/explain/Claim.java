@@ -19,9 +19,7 @@ public sealed interface Claim
 
     /** Whether it sums up the whole run, and so may refer to a moment long after the story's violation. */
     default boolean isBesideStory() {
-        return this instanceof Conclusion.Furthest
-                || this instanceof Conclusion.Stalest
-                || this instanceof Conclusion.LostDuring;
+        return this instanceof Conclusion.Furthest || this instanceof Conclusion.Stalest;
     }
 
     /** A claim about one operation of the history. */

@@ -2,15 +2,17 @@ package dev.anachron.explain;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.Change;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Storm;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
-/** A claim at the end of a story. Only a {@link Cause} names faults, and only those that other runs have confirmed. */
+import java.util.List;
+
+/** A claim at the end of a story.  */
 public sealed interface Conclusion extends Claim {
     /**
      * The run ended in a storm.
@@ -18,17 +20,6 @@ public sealed interface Conclusion extends Claim {
      * @param served the operations that began during it and succeeded
      */
     record Stormed(long atNanos, Storm storm, long served) implements Conclusion {}
-
-    /**
-     * The faults and clocks that the violation needs.
-     *
-     * @param ways each is enough; empty if this is not known, and one without members if it needs no fault
-     * @param complete whether there is no other way
-     */
-    record Cause(long atNanos, List<Way> ways, boolean complete) implements Conclusion {
-        /** Faults, each by its first strike, and the nodes whose clocks were wrong from the start. */
-        public record Way(List<FaultChanged> faults, List<NodeId> clocks) {}
-    }
 
     /**
      * A change that was acknowledged or committed is lost.
@@ -92,6 +83,10 @@ public sealed interface Conclusion extends Claim {
     /** A read returned a value that no client had asked to write. */
     record Unwritten(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
+    /** A read of a counter was below the sum of the additions that had been acknowledged before it. */
+    record ShortSum(long atNanos, Operation operation, long least)
+            implements Conclusion, OfOperation {}
+
     /** A fault altered the answer on its way to the client. */
     record Altered(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
@@ -130,8 +125,4 @@ public sealed interface Conclusion extends Claim {
     /** Beside the story: of this many stale reads, the one with the oldest answer. */
     record Stalest(long atNanos, Operation operation, long staleNanos, long count)
             implements Conclusion, OfOperation {}
-
-    /** Beside the story: most of the lost writes were acknowledged while one fault lasted. */
-    record LostDuring(long atNanos, FaultChanged strike, long endNanos, long count, long total)
-            implements Conclusion {}
 }

@@ -3,14 +3,17 @@ package dev.anachron.explain;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** A claim about the copies of a change: which nodes had it, and how they got or lost it. */
 public sealed interface Copy extends Claim {
@@ -140,6 +143,9 @@ public sealed interface Copy extends Claim {
             List<HeldVersion> replicas,
             List<HeldVersion> others)
             implements OfVersions, OfOperation {}
+
+    /** The replicas that had confirmed a write, beside those that answered a read. */
+    record Overlap(long atNanos, Confirmed write, Heard read) implements OfVersions {}
 
     /** A node discarded its hint of a change that no replica had stored. */
     record HintDiscarded(long atNanos, Fact.Written write, NodeId node) implements OfVersions {}

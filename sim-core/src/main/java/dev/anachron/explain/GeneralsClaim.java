@@ -8,10 +8,12 @@ import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A claim about the {@link OralMessage oral messages} of one instance. */
 public sealed interface GeneralsClaim extends Claim {
@@ -78,6 +80,9 @@ public sealed interface GeneralsClaim extends Claim {
                             order.path().size() == 1 && order.plan().equals(chosen().value()));
         }
     }
+
+    /** This many of all generals altered or withheld orders, which is a third or more. */
+    record Traitors(long atNanos, long count, int generals) implements GeneralsClaim {}
 
     static Described plan(Message order) {
         return ((OralMessage) order).plan();

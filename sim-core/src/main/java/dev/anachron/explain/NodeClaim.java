@@ -38,6 +38,10 @@ public sealed interface NodeClaim extends Claim {
     record Unreached(long atNanos, Operation operation, Operation earlier)
             implements NodeClaim, OfOperation {}
 
+    /** A client wrote, and none of its reads had returned the value of another write. */
+    record Unread(long atNanos, Operation operation, Operation other)
+            implements NodeClaim, OfOperation {}
+
     /** Two operations got the same id. */
     record SameId(long atNanos, Operation operation, Operation earlier)
             implements NodeClaim, OfOperation {}

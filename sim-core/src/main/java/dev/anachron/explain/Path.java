@@ -1,12 +1,11 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.List;
-import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** A claim about a stretch of time: where messages ended, and what nodes waited for. */
 public sealed interface Path extends Claim {
@@ -24,8 +23,7 @@ public sealed interface Path extends Claim {
         LATE,
         /** Nothing disturbed it, but it had not arrived when it was needed. */
         UNDER_WAY,
-        /** It answered an operation that its client had given up. */
-        GIVEN_UP,
+
         /** Its receiver handled it, and did not keep the change that it brought. */
         IGNORED
     }
@@ -83,6 +81,10 @@ public sealed interface Path extends Claim {
             return totalNanos / count();
         }
 
+        public boolean byFault() {
+            return fault != null;
+        }
+
         public Messages plus(Messages other) {
             long bothNanos =
                     totalNanos > 0 && other.totalNanos > 0 ? totalNanos + other.totalNanos : 0;
@@ -113,65 +115,11 @@ public sealed interface Path extends Claim {
         }
     }
 
-    /** Nodes gave a client this kind of answer, and did not do what it had asked for. */
-    record PutOff(Tally tally, Response answer) implements Repeated {}
-
-    /** Nodes took up requests of a client, and kept them waiting without giving a reason. */
-    record Unanswered(Tally tally) implements Repeated {}
-
-    /** A time in which a node waited without a break. It may have gone on when its client had given up. */
-    record Spell(NodeId node, Interval time) {}
-
-    /**
-     * Nodes or clients waited for something, on their own account or for another party.
-     *
-     * @param spells within a stretch of an outage, those of each node in order; otherwise empty
-     */
-    record Waited(Tally tally, String what, List<Spell> spells) implements Repeated {
-        public Waited plus(Waited other) {
-            return new Waited(
-                    tally.plus(other.tally),
-                    what,
-                    Stream.concat(spells.stream(), other.spells.stream()).toList());
-        }
-
-        public List<Interval> times(NodeId node) {
-            return spells.stream()
-                    .filter(one -> one.node().equals(node))
-                    .map(Spell::time)
-                    .toList();
-        }
-    }
+    /** A node waited for something, on its own account or for another party. */
+    record Waited(Tally tally, String what) implements Repeated {}
 
     /** No node led. */
     record Leaderless(long atNanos, long untilNanos) implements Path {}
-
-    /**
-     * A client sent nothing.
-     *
-     * @param paused whether it was paused for most of that time
-     * @param asked the node to which it sent something at the first moment, if any
-     * @param gaveUp whether it gave up its operation at the last moment
-     */
-    record Silent(
-            long atNanos,
-            long untilNanos,
-            NodeId client,
-            boolean paused,
-            @Nullable NodeId asked,
-            boolean gaveUp)
-            implements Path {}
-
-    /**
-     * A client sent requests to nodes.
-     *
-     * @param only whether it sent none to others
-     */
-    record Asked(long atNanos, long untilNanos, NodeId client, List<NodeId> nodes, boolean only)
-            implements Path {}
-
-    /** No node stood for election. */
-    record NeverStood(long atNanos, long untilNanos) implements Path {}
 
     /**
      * Messages waited at a busy node.
@@ -188,30 +136,7 @@ public sealed interface Path extends Claim {
             long outdated)
             implements Path {}
 
-    /** One handler of a node took from the first moment to the last. */
-    record SlowWork(long atNanos, long untilNanos, NodeId node, boolean wrote) implements Path {
-
-        public long nanos() {
-            return untilNanos - atNanos;
-        }
-    }
-
-    /** A node was sent many more messages of one type than in the same time before. */
-    record More(long atNanos, long untilNanos, NodeId node, String type, long count, long before)
-            implements Path {}
-
-    /**
-     * Nodes did not run in all this time.
-     *
-     * @param total the number of all nodes
-     * @param noMajority whether the nodes elect leaders, and at most half of them ran
-     */
-    record Stopped(
-            long atNanos,
-            long untilNanos,
-            List<NodeId> down,
-            List<NodeId> paused,
-            int total,
-            boolean noMajority)
+    /** Nodes or clients did not run in all this time. */
+    record Stopped(long atNanos, long untilNanos, List<NodeId> down, List<NodeId> paused)
             implements Path {}
 }

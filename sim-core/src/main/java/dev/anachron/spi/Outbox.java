@@ -44,7 +44,7 @@ public interface Outbox {
     /**
      * Says for what this node waits before it can answer a node or client, for stories. It changes no hash.
      *
-     * @param what such as {@code a majority of the acceptors}
+     * @param what such as {@code a majority of the acceptors}; best as {@link AwaitedAnswers}
      */
     default void waits(NodeId asker, Described what) {}
 

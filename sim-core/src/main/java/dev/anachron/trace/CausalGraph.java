@@ -4,6 +4,9 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,7 +15,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Goes back from events along their causes: the input that was handled, the send behind it, the input behind that. */
 public final class CausalGraph {
@@ -31,7 +33,13 @@ public final class CausalGraph {
      */
     public record Link(Input input, @Nullable Sent sent) {}
 
-    private CausalGraph() {}
+    CausalGraph() {}
+
+    /** Null for an input that is forgotten. */
+    @Nullable
+    Link link(int input) {
+        return inputs.get(input);
+    }
 
     /** For each of these events its last few causes, the nearest first. The trace is read once. */
     public static Map<TraceEvent, List<Link>> causes(
@@ -54,7 +62,7 @@ public final class CausalGraph {
         return causes;
     }
 
-    private void add(TraceEvent event) {
+    void add(TraceEvent event) {
         if (event instanceof Sent sent) {
             sends.put(sent.id(), sent);
         } else if (event instanceof Delivered delivered) {

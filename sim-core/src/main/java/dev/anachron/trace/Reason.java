@@ -9,8 +9,10 @@ import dev.anachron.base.NodeId;
  * @param cause the input that the node was handling; see {@link TraceEvent#cause}
  * @param party whom it refused or kept waiting
  * @param why a clause about the node: {@code its log is more up to date}, or what it waits for: {@code a majority}
+ * @param needed how many other nodes must answer to end a wait; 0 if the node does not say
  */
-public record Reason(long atNanos, NodeId node, int cause, Kind kind, NodeId party, String why) {
+public record Reason(
+        long atNanos, NodeId node, int cause, Kind kind, NodeId party, String why, int needed) {
     /** What the node did. */
     public enum Kind {
         REFUSES,

@@ -11,8 +11,10 @@ import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Timer;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** One event. The set of kinds is closed, so that readers of a trace know all of them. */
 public sealed interface TraceEvent {
@@ -214,8 +216,13 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** Data reached the disk. */
-    record Saved(long atNanos, NodeId node, Durable durable, int cause) implements TraceEvent {
+    /**
+     * Data reached the disk.
+     *
+     * @param flushNanos how long the node has waited for that; not included in texts and hashes
+     */
+    record Saved(long atNanos, NodeId node, Durable durable, int cause, long flushNanos)
+            implements TraceEvent {
         @Override
         public String place() {
             return node.name();

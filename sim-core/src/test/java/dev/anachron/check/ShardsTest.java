@@ -17,15 +17,17 @@ import dev.anachron.spi.Request;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Terms, positions and versions of different shards have nothing to do with each other: the same run is
@@ -125,7 +127,7 @@ class ShardsTest {
                 """);
         Verdict verdict = checker("read-your-writes").judge(new Dossier(history, trace));
         assertThat(verdict.evidence()).extracting(Evidence::operation).containsExactly(1, 2);
-        assertThat(Stories.of("", verdict, new Dossier(history, trace)).stream()
+        assertThat(Stories.of(verdict, new Dossier(history, trace)).stream()
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n", "", "\n")))
                 .isEqualTo("""
@@ -169,7 +171,7 @@ class ShardsTest {
                 new Request(c1, 3, 1, read, ConsistencyLevel.EVENTUAL, atLeast)));
         Trace trace = new Trace(Events.of(events), "", TWO);
         Verdict verdict = checker("read-your-writes").judge(new Dossier(history, trace));
-        assertThat(Stories.of("", verdict, new Dossier(history, trace)).stream()
+        assertThat(Stories.of(verdict, new Dossier(history, trace)).stream()
                         .map(Evidence::text)
                         .filter(text -> text.startsWith("The read demanded"))
                         .toList())
@@ -180,12 +182,12 @@ class ShardsTest {
     void theStoryOfABrokenInvariantToo() {
         Trace trace = divided("1 n1 leader 2; 2 n3 leader 1; 3 n4 leader 1");
         Verdict verdict = checker("election-safety").judge(new Dossier(history(""), trace));
-        assertThat(Stories.of("", verdict, new Dossier(history(""), trace)).stream()
+        assertThat(Stories.of(verdict, new Dossier(history(""), trace)).stream()
                         .map(Evidence::text))
                 .containsExactly(
                         "n3 became leader in term 1.",
                         "n4 became leader in term 1.",
-                        "So term 1 had two leaders.");
+                        "So term 1 had two leaders, n3 and n4.");
     }
 
     /** Counts add up, and all is well when it is well everywhere. */

@@ -10,6 +10,11 @@ import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
 import dev.anachron.testing.Golden;
 import dev.anachron.trace.Trace;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,9 +27,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Small histories and what everybody says of them, word for word. A transcript is both: a title after
@@ -136,7 +138,7 @@ class TranscriptsTest {
                 .append('\n');
         verdict.evidence().forEach(evidence -> found.append(line("    ", evidence)));
         if (story.traced()) {
-            Stories.of(checker, verdict, new Dossier(story.history(), story.trace()))
+            Stories.of(verdict, new Dossier(story.history(), story.trace()))
                     .forEach(step -> found.append(line("    | ", step)));
         }
         return found.toString();

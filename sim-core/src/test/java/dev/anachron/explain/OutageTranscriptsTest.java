@@ -21,13 +21,15 @@ import dev.anachron.protocol.zab.Ensembles;
 import dev.anachron.testing.Golden;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Why clients waited, and why they got wrong answers, in random runs: word for word, as people read it. After a change on
@@ -97,20 +99,16 @@ class OutageTranscriptsTest {
     private static void tell(String title, Setups setups, long seed, StringBuilder page) {
         Run run = Simulation.run(setups.build(), seed);
         Dossier dossier = new Dossier(run.history(), run.trace());
-        Causes causes = new Causes(List.of(), false, run::hadEffect, run::planned);
         Map<String, String> subjects = new LinkedHashMap<>();
         for (String subject : SUBJECTS) {
             if (Waits.hasStory(subject, dossier)) {
-                add(
-                        subject,
-                        Stories.of(subject, Verdict.invalid("", List.of()), dossier, causes),
-                        subjects);
+                add(subject, Stories.of(subject, dossier), subjects);
             }
         }
         for (Checker checker : Checkers.ALL) {
             Verdict verdict = checker.judge(dossier);
             if (verdict.status() == Status.INVALID) {
-                add(checker.name(), Stories.of(checker.name(), verdict, dossier, causes), subjects);
+                add(checker.name(), Stories.of(verdict, dossier), subjects);
             }
         }
         page.append("== ").append(title).append('\n');

@@ -3,6 +3,7 @@ package dev.anachron.explain;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.text.Narrator;
 
@@ -12,15 +13,12 @@ import java.util.List;
 public final class Stories {
     private Stories() {}
 
-    /** The story of a verdict, without the remark about its cause. */
-    public static List<Evidence> of(String subject, Verdict verdict, Dossier run) {
-        return of(subject, verdict, run, Causes.UNKNOWN);
+    public static List<Evidence> of(Verdict verdict, Dossier run) {
+        return new Narrator(run).sentences(Explanation.of(verdict, run));
     }
 
-    public static List<Evidence> of(String subject, Verdict verdict, Dossier run, Causes causes) {
-        return new Narrator(run)
-                .sentences(Explanation.of(subject, verdict, run, causes).stream()
-                        .filter(claim -> !(claim instanceof Conclusion.Cause))
-                        .toList());
+    /** The story of a number. */
+    public static List<Evidence> of(String measure, Dossier run) {
+        return of(Verdict.invalid("", List.of()).with(new Violation.Exceeded(measure)), run);
     }
 }

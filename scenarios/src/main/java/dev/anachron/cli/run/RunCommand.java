@@ -5,7 +5,6 @@ import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.InvalidScenarioException;
@@ -31,16 +30,19 @@ import dev.anachron.search.odds.ResampledRuns;
 import dev.anachron.store.TraceStores;
 import dev.anachron.text.Nearest;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code anachron run}: runs a scenario and writes the result to a folder. */
 @Command(name = "run", description = "Runs a scenario and writes its result folder.")
@@ -198,7 +200,7 @@ public final class RunCommand extends Subcommand {
         Path folder = folder(loaded);
 
         // The results come first: drawing the pictures takes longer than finding them.
-        Optional<ShortTranscript> summary = json ? Optional.empty() : tell(report);
+        Optional<ShortTranscript> summary = json ? Optional.empty() : Optional.of(tell(report));
         headline.works("writing the result");
         EarlierFiles earlier = EarlierFiles.in(folder);
         try {
@@ -252,14 +254,14 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /** Prints the results. Returns the summary, whose answer is printed last; empty with {@code --details}. */
-    private Optional<ShortTranscript> tell(Report report) {
-        Optional<ShortTranscript> summary = details
-                ? Optional.empty()
-                : Optional.of(new ShortTranscript(terminal(), report.withSets(arguments.sets)));
-        summary.ifPresentOrElse(
-                ShortTranscript::print,
-                () -> new Transcript(terminal(), Layout.unlimited(terminal())).print(report));
+    /** Prints the results. Returns the summary, whose answer is printed last. */
+    private ShortTranscript tell(Report report) {
+        ShortTranscript summary = new ShortTranscript(terminal(), report.withSets(arguments.sets));
+        if (details) {
+            summary.printDetails();
+        } else {
+            summary.print();
+        }
         terminal().out().flush();
         if (!OwnProtocols.inUse().isEmpty() && notesNothing(report)) {
             spec.commandLine().getErr().println(NO_FACTS);

@@ -40,6 +40,20 @@ final class ShortTranscript {
         String main = summary.mainVariant().variant().name();
         report.variants()
                 .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
+        printTable();
+        layout.line(parts.conclusion(report) + " "
+                + terminal.faint("--details shows all verdicts and stories."));
+    }
+
+    /** Prints the same, with all verdicts and stories of all variants. */
+    void printDetails() {
+        Transcript all = new Transcript(terminal, Layout.unlimited(terminal));
+        report.variants().forEach(judged -> all.variant(judged, summary.story(judged)));
+        printTable();
+        layout.line(parts.conclusion(report));
+    }
+
+    private void printTable() {
         layout.line("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
@@ -51,8 +65,6 @@ final class ShortTranscript {
         LoadNotices.window(summary.mainVariant())
                 .ifPresent(time -> layout.line(
                         "Measured " + time + "; promises are judged on the whole run."));
-        layout.line(parts.conclusion(report) + " "
-                + terminal.faint("--details shows all verdicts and stories."));
     }
 
     void printAnswer() {
@@ -104,10 +116,8 @@ final class ShortTranscript {
             int open = Findings.names(judged.findings(), Status.UNKNOWN).size();
             return open == 0 ? "none" : terminal.doubtful(open + " undecided");
         }
-        String first = judged.mostTelling()
-                .map(Finding::checker)
-                .filter(broken::contains)
-                .orElse(broken.get(0));
+        String first =
+                judged.shown().map(Finding::checker).filter(broken::contains).orElse(broken.get(0));
         return broken.size() == 1 ? first : first + " +" + (broken.size() - 1);
     }
 }

@@ -62,17 +62,9 @@ public final class Transcript {
         this.layout = layout;
     }
 
-    void print(Report report) {
-        for (Judged judged : report.variants()) {
-            line("");
-            variant(judged);
-        }
+    /** Prints all results of a variant. Its main story is among them, even if no expectation names it. */
+    void variant(Judged judged, Optional<Story> main) {
         line("");
-        LoadNotices.identical(report).forEach(this::line);
-        line(conclusion(report));
-    }
-
-    private void variant(Judged judged) {
         line(terminal.bold(judged.variant().name()) + changes(judged));
         judged.variant().story().strip().lines().forEach(line -> line("  " + line));
         drawn(judged.variant().drawn());
@@ -98,7 +90,11 @@ public final class Transcript {
         published(judged);
         faults(judged).forEach(this::field);
         field("trace", judged.run().trace().hash());
-        reasons(judged);
+        Set<List<Told>> stories = reasons(judged);
+        main.filter(one -> !stories.contains(told(one.steps()))).ifPresent(one -> {
+            layout.line("  ", one.heading());
+            steps(told(one.steps()));
+        });
     }
 
     /** The warnings about a run, and the results of {@code --blame} and {@code --odds}. */
@@ -158,9 +154,8 @@ public final class Transcript {
 
     /**
      * Prints the reasons for violations, except those that follow from the violation of a weaker
-     * model or are undecided for the same reason.
-     */
-    void reasons(Judged judged) {
+     * model or are undecided for the same reason. Returns the stories that it printed. */
+    Set<List<Told>> reasons(Judged judged) {
         Map<String, Verdict> verdicts = judged.verdicts();
         Set<String> open = new LinkedHashSet<>();
         Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
@@ -189,7 +184,9 @@ public final class Transcript {
             line("  why " + finding.checker() + " is "
                     + Judgement.shown(measured.value(), measured.unit()) + ":");
             story(judged, finding, finding.equals(first));
+            stories.add(story(judged, finding));
         }
+        return stories;
     }
 
     /** Of promises that were broken in the same way, the one with a story. */

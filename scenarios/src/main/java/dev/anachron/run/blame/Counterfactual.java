@@ -4,14 +4,15 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
 import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
-import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
@@ -26,6 +27,9 @@ import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.Span;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
@@ -40,7 +44,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether other set-ups have the same kind of violation with the same seed.
@@ -196,15 +199,18 @@ public record Counterfactual(
                 events);
     }
 
-    /** What the outages of a run mostly consist of, without parties and times. */
+    /** What the longest outage of a run mostly consists of, without parties and times. */
     private static Set<Object> kinds(String subject, Dossier run) {
-        return Explanation.of(subject, Verdict.invalid("", List.of()), run, Causes.UNKNOWN).stream()
-                .flatMap(claim -> claim instanceof OutageClaim.Outage outage
-                        ? outage.byLength().stream().limit(1)
-                        : Stream.empty())
-                .flatMap(longest -> longest.claims().reduce((one, later) -> later).stream())
-                .<Object>map(path ->
-                        path instanceof Path.Messages messages ? messages.end() : path.getClass())
+        return new Claims(Explanation.of(
+                        Verdict.invalid("", List.of()).with(new Violation.Exceeded(subject)), run))
+                .all(OutageClaim.Outage.class)
+                .flatMap(outage -> outage.stretches().stream().limit(1))
+                .map(longest -> longest.claims().get(0))
+                .<Object>flatMap(claim -> claim instanceof RollCall call
+                        ? call.peers().stream()
+                                .filter(RollCall.Peer::isObstacle)
+                                .map(RollCall.Peer::fate)
+                        : Stream.of(claim.getClass()))
                 .collect(Collectors.toSet());
     }
 
@@ -219,49 +225,31 @@ public record Counterfactual(
     }
 
     public Answer of(Setup setup) {
-        return of(List.of(this), setup).get(0);
-    }
-
-    /** The answers to several questions about the same run. */
-    static List<Answer> of(List<Counterfactual> questions, Setup setup) {
-        return answers(questions, setup, Recording::whole);
+        return answer(setup, Recording::whole);
     }
 
     /** The answer for a run that is equal up to a moment, with new random choices from there on. */
     public Answer of(Setup setup, Turn turn) {
-        return answers(
-                        List.of(this),
-                        setup,
-                        stores -> (same, from, overseer) -> Simulation.of(same, from)
-                                .into(stores.store())
-                                .turning(turn)
-                                .overseenBy(overseer)
-                                .run())
-                .get(0);
+        return answer(
+                setup,
+                stores -> (same, from, overseer) -> Simulation.of(same, from)
+                        .into(stores.store())
+                        .turning(turn)
+                        .overseenBy(overseer)
+                        .run());
     }
 
-    private static List<Answer> answers(
-            List<Counterfactual> questions,
-            Setup setup,
-            Function<TraceStores, Recording> recording) {
-        List<String> promises = questions.stream()
-                .filter(question -> question.limit == null)
-                .map(question -> question.symptom.promise())
-                .toList();
-        return questions
-                .get(0)
-                .ask(
+    private Answer answer(Setup setup, Function<TraceStores, Recording> recording) {
+        return ask(
                         setup,
-                        promises,
+                        limit == null ? List.of(symptom.promise()) : List.of(),
                         recording,
-                        ended -> questions.stream()
-                                .map(question -> question.answer(ended.verdicts(), ended.run()))
-                                .toList())
-                .orElse(Collections.nCopies(questions.size(), Answer.UNDECIDED));
+                        ended -> answer(ended.verdicts(), ended.run()))
+                .orElse(Answer.UNDECIDED);
     }
 
     /** Asks about a run while its trace can be read; empty if it did not come to an end. */
-    private <T> Optional<T> ask(
+    <T> Optional<T> ask(
             Setup setup,
             List<String> promises,
             Function<TraceStores, Recording> recording,

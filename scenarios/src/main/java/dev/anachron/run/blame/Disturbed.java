@@ -2,7 +2,6 @@ package dev.anachron.run.blame;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.explain.Causes;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
@@ -51,19 +50,6 @@ record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
 
     int size() {
         return faults.size() + clocks.size();
-    }
-
-    /** These disturbances by their numbers in the scenario and their nodes. */
-    Causes.Way way(BitSet some) {
-        return new Causes.Way(
-                some.stream()
-                        .filter(one -> one < faults.size())
-                        .mapToObj(faults::get)
-                        .toList(),
-                some.stream()
-                        .filter(one -> one >= faults.size())
-                        .mapToObj(one -> clocks.get(one - faults.size()))
-                        .toList());
     }
 
     /** The set-up with these disturbances only. */

@@ -1,69 +1,138 @@
 package dev.anachron.run.blame;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Limit;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
+import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.blame.Counterfactual.Answer;
+import dev.anachron.report.Limits;
+import dev.anachron.run.bounded.Recording;
 import dev.anachron.spi.Protocol;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** Finds the faults that the violations with stories need, as {@link Blaming} does. All of them share the repeated runs. */
+/** Repeats a run without each of its faults, and without all, for the sentences that follow its stories. */
 public final class StoryCauses {
-    /** With more disturbances, or in longer runs, the search would take too long. Then the causes stay unknown. */
+    /** With more disturbances, or in longer runs, this would take too long. */
     private static final int DISTURBANCES_AT_MOST = 16;
 
     private static final long EVENTS_AT_MOST = 2_000_000;
-    private static final long RUNS_AT_MOST = 60;
+
+    /** The measures that count how often a promise broke. */
+    private static final Map<String, String> COUNTS =
+            Map.of("linearizable", "stale-reads", "durability", "lost-writes");
 
     private StoryCauses() {}
 
-    /** Adds the causes of each violation with a story, if they can be found quickly. */
+    /** Adds these runs for each violation with a story, if they are quick. */
     public static Judged of(Judged judged) {
         List<Finding> told = judged.explained();
         Disturbed disturbed = Disturbed.of(judged);
         Run run = judged.run();
-        long runs = Math.min(RUNS_AT_MOST, EVENTS_AT_MOST / Math.max(1, run.events()));
+        long runs = EVENTS_AT_MOST / Math.max(1, run.events());
         boolean repeats = judged.variant().setup().cluster().protocol().repeatability()
                 != Protocol.Repeatability.NONE;
         if (!repeats
                 || told.isEmpty()
+                || disturbed.size() == 0
                 || disturbed.size() > DISTURBANCES_AT_MOST
                 || disturbed.size() >= runs) {
             return judged;
         }
-        List<Counterfactual> questions = told.stream()
-                .map(finding -> Counterfactual.of(finding, judged, disturbed))
+        List<FaultChanged> strikes =
+                judged.dossier().timeline().faults().stream().map(Span::began).toList();
+        List<List<Rerun>> results = IntStream.range(disturbed.size() > 1 ? -1 : 0, disturbed.size())
+                .boxed()
+                .toList()
+                .parallelStream()
+                .map(omitted -> without(omitted, disturbed, strikes, told, judged))
+                .flatMap(Optional::stream)
                 .toList();
-        Map<BitSet, List<Answer>> answers = new ConcurrentHashMap<>();
         Map<String, Causes> found = new LinkedHashMap<>();
-        for (int i = 0; i < told.size(); i++) {
-            int question = i;
-            MinimalFaultSets sets = new MinimalFaultSets(
-                    disturbed.size(),
-                    kept -> {
-                        if (!answers.containsKey(kept)) {
-                            answers.put(
-                                    (BitSet) kept.clone(),
-                                    Counterfactual.of(questions, disturbed.with(kept)));
-                        }
-                        return Objects.requireNonNull(answers.get(kept)).get(question);
-                    },
-                    runs);
-            found.put(
-                    told.get(i).checker(),
-                    new Causes(
-                            sets.enough.stream().map(disturbed::way).toList(),
-                            sets.complete,
-                            run::hadEffect,
-                            run::planned));
-        }
+        IntStream.range(0, told.size())
+                .forEach(i -> found.put(
+                        told.get(i).checker(),
+                        new Causes(
+                                measure(told.get(i), judged),
+                                results.stream().map(one -> one.get(i)).toList())));
         return judged.with(found);
+    }
+
+    private static String measure(Finding finding, Judged judged) {
+        return judged.findings().contains(finding)
+                ? COUNTS.getOrDefault(finding.checker(), "")
+                : finding.checker();
+    }
+
+    /** The result for each finding without one disturbance, or with -1 without any; empty if that run does not end. */
+    private static Optional<List<Rerun>> without(
+            int omitted,
+            Disturbed all,
+            List<FaultChanged> strikes,
+            List<Finding> told,
+            Judged judged) {
+        BitSet kept = new BitSet();
+        if (omitted >= 0) {
+            kept.set(0, all.size());
+            kept.clear(omitted);
+        }
+        List<FaultChanged> faults = all.faults().stream()
+                .filter(fault -> !kept.get(all.faults().indexOf(fault)))
+                .flatMap(fault -> strikes.stream()
+                        .filter(strike -> judged.run().planned(strike) == fault)
+                        .limit(1))
+                .toList();
+        List<NodeId> clocks = all.clocks().stream()
+                .filter(node -> !kept.get(all.faults().size() + all.clocks().indexOf(node)))
+                .toList();
+        List<String> promises = told.stream()
+                .filter(judged.findings()::contains)
+                .map(Finding::checker)
+                .toList();
+        return Counterfactual.of(told.get(0), judged)
+                .ask(all.with(kept), promises, Recording::whole, ended -> {
+                    Dossier other =
+                            new Dossier(ended.run().history(), ended.run().trace());
+                    return told.stream()
+                            .map(finding -> {
+                                double number = Limits.measure(measure(finding, judged))
+                                        .map(one -> one.measure(other))
+                                        .orElse(Double.NaN);
+                                return new Rerun(
+                                        faults,
+                                        clocks,
+                                        status(
+                                                Counterfactual.of(finding, judged)
+                                                        .limit(),
+                                                number,
+                                                ended.verdicts().get(finding.checker())),
+                                        number);
+                            })
+                            .toList();
+                })
+                .filter(some -> faults.size() + clocks.size() > 0);
+    }
+
+    private static Status status(@Nullable Limit limit, double number, @Nullable Verdict verdict) {
+        if (verdict != null) {
+            return verdict.status();
+        }
+        return limit == null || Double.isNaN(number)
+                ? Status.UNKNOWN
+                : limit.kept().test(number) ? Status.VALID : Status.INVALID;
     }
 }

@@ -129,9 +129,7 @@ public final class Shrink {
 
     /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
     public static String story(Judged judged, Finding finding) {
-        List<Claim> claims = judged.claims(finding).stream()
-                .filter(claim -> !(claim instanceof Conclusion.Cause))
-                .toList();
+        List<Claim> claims = judged.claims(finding);
         boolean open = claims.stream()
                 .noneMatch(claim -> claim instanceof ConsensusClaim
                         || (claim instanceof Conclusion

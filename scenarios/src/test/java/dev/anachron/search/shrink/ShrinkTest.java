@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
-import dev.anachron.explain.Causes;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.library.Library;
@@ -71,9 +70,7 @@ class ShrinkTest {
             String scenario, String variant, String promise, String decisive) throws Exception {
         Judged judged = broken(scenario, variant).judged();
         String story = new Narrator(judged.dossier())
-                        .sentences(Explanation.of(
-                                promise, judged.verdict(promise), judged.dossier(), Causes.UNKNOWN))
-                        .stream()
+                .sentences(Explanation.of(judged.verdict(promise), judged.dossier())).stream()
                         .map(Evidence::text)
                         .collect(Collectors.joining(" "));
         assertThat(story).contains(decisive);

@@ -6,13 +6,16 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Convergence after quiescence, the promise of eventual consistency (Vogels, "Eventually
@@ -48,12 +51,18 @@ public final class Convergence extends AbstractChecker {
             judged += last.size() > 1 && changed ? 1 : 0;
             Operation other = disagrees(last);
             if (other != null && operations.stream().anyMatch(Convergence::maybeLater)) {
-                unknown = Verdict.unknown("Undecided: " + differ(last.get(0), other)
-                        + ", but a change of unknown outcome may have come in between.");
+                unknown = new Verdict(
+                        Verdict.Status.UNKNOWN,
+                        "Undecided: " + differ(last.get(0), other)
+                                + ", but a change of unknown outcome may have come in between.",
+                        List.of(evidence(last.get(0)), evidence(other)),
+                        true);
             } else if (other != null) {
                 return Verdict.invalid(
-                        differ(last.get(0), other) + ", though nothing had changed for a while.",
-                        List.of(evidence(last.get(0)), evidence(other)));
+                                differ(last.get(0), other)
+                                        + ", though nothing had changed for a while.",
+                                List.of(evidence(last.get(0)), evidence(other)))
+                        .with(new Violation.Divergence(last.get(0), other));
             }
         }
         if (unknown != null) {

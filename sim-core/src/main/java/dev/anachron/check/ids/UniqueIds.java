@@ -6,6 +6,7 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
@@ -34,9 +35,12 @@ public final class UniqueIds extends AbstractChecker {
                         List.of(operation.command(), operation.value()), operation);
                 if (first != null) {
                     return Verdict.invalid(
-                            "The id " + Value.brief(operation.value()) + " was given twice, by "
-                                    + first.servedBy() + " and by " + operation.servedBy() + ".",
-                            List.of(Evidence.of(first), Evidence.of(operation)));
+                                    "The id " + Value.brief(operation.value())
+                                            + " was given twice, by " + first.servedBy()
+                                            + " and by " + operation.servedBy() + ".",
+                                    List.of(Evidence.of(first), Evidence.of(operation)))
+                            .with(new Violation.Conflict(
+                                    Violation.Conflict.Kind.WORKLOAD, List.of(first, operation)));
                 }
             }
         }

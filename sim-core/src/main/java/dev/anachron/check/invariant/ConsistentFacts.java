@@ -1,6 +1,7 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.FactContradictions;
@@ -36,7 +37,7 @@ public final class ConsistentFacts extends Invariant {
         return (noted, replica) -> {
             contradictions.see(noted, replica);
             BrokenRule found = contradictions.of(List.of(noted.node()));
-            return found == null ? null : StepRuleChecker.verdict(found);
+            return found == null ? null : StepRuleChecker.verdict(found).with(Violation.Plain.NONE);
         };
     }
 

@@ -10,6 +10,9 @@ import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Silence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation.LostWrite;
+import dev.anachron.check.Violation.LostWrite.Proof;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.observed.ObservedLosses;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
@@ -18,8 +21,10 @@ import dev.anachron.spi.FinalState;
 import dev.anachron.trace.Trace;
 
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Durability: no acknowledged write is lost. This covers writes, additions, successful
@@ -41,6 +46,15 @@ public final class Durability extends AbstractChecker {
     private static final Question<List<Operation>> BY_FACTS = Durability::findByFacts;
     private static final Question<ObservedLosses> BY_READS =
             part -> new ObservedLosses(part, part.answer(BY_FACTS));
+    private static final Question<List<LostWrite>> PROVEN = part -> Stream.concat(
+                    part.answer(BY_FACTS).stream()
+                            .map(write -> new LostWrite(write, Proof.NO_COPY, null)),
+                    part.answer(BY_READS).lost().stream()
+                            .map(missing -> new LostWrite(
+                                    part.history().find(missing.write().id()).orElseThrow(),
+                                    Proof.NEVER_READ,
+                                    missing.read())))
+            .toList();
     private static final Question<Remains> REMAINS = Durability::remains;
     private static final Question<List<Operation>> BINDING = Durability::findBinding;
 
@@ -70,11 +84,16 @@ public final class Durability extends AbstractChecker {
         if (!byFacts.isEmpty()) {
             Operation first = byFacts.get(0);
             return invalid(
-                    lost(part),
-                    acknowledged(first) + part.answer(REMAINS).without(first),
-                    byFacts.stream().limit(EXAMPLES).map(Durability::evidence).toList());
+                            lost(part),
+                            acknowledged(first) + part.answer(REMAINS).without(first),
+                            byFacts.stream()
+                                    .limit(EXAMPLES)
+                                    .map(Durability::evidence)
+                                    .toList())
+                    .with(Losses.first(Losses.forGood(part)));
         } else if (!byReads.lost().isEmpty()) {
-            return lostByReads(byReads.lost().get(0), part);
+            return lostByReads(byReads.lost().get(0), part)
+                    .with(Losses.first(Losses.forGood(part)));
         }
         String doubt = byReads.doubtful().map(Durability::lacking).orElse("");
         int kept = hasFacts(part) ? binding(part).size() : 0;
@@ -84,7 +103,7 @@ public final class Durability extends AbstractChecker {
                     "acknowledged write",
                     "was kept."
                             + (doubt.isEmpty()
-                                    ? ""
+                                    ? notSpread(part)
                                     : " " + doubt
                                             + ". By the facts of the nodes, that read was only stale."));
         } else if (!doubt.isEmpty()) {
@@ -98,6 +117,22 @@ public final class Durability extends AbstractChecker {
                 ? Verdict.valid("The last reads lack no write that was acknowledged before them.")
                 : Verdict.untested(
                         "Nothing to judge: no node noted that it applied an entry, and the reads do not show what survived.");
+    }
+
+    /** Accounts for an item that is kept, although the counts miss it. */
+    private static String notSpread(Dossier part) {
+        return Stream.concat(Losses.ofItems(part), Losses.ofAdditions(part))
+                .findFirst()
+                .map(loss -> " "
+                        + lacking(new ObservedLosses.Missing(
+                                loss.write(), Objects.requireNonNull(loss.read())))
+                        + ". By the facts of the nodes, that read was only stale.")
+                .orElse("");
+    }
+
+    /** The losses of one shard that facts or reads prove, for {@link Losses}. */
+    public static List<LostWrite> proven(Dossier part) {
+        return part.answer(PROVEN);
     }
 
     private static Verdict lostByReads(ObservedLosses.Missing first, Dossier part) {
@@ -161,18 +196,10 @@ public final class Durability extends AbstractChecker {
     }
 
     private static List<Operation> find(Dossier run) {
-        BitSet lost = new BitSet();
-        for (Dossier part : parts(run)) {
-            part.answer(BY_FACTS).forEach(write -> lost.set(write.id()));
-            part.answer(BY_READS)
-                    .lost()
-                    .forEach(missing -> lost.set(missing.write().id()));
-        }
-        return lost.isEmpty()
-                ? List.of()
-                : run.history().operations().stream()
-                        .filter(one -> lost.get(one.id()))
-                        .toList();
+        return Losses.forGood(run)
+                .map(LostWrite::write)
+                .sorted(Comparator.comparingInt(Operation::id))
+                .toList();
     }
 
     private static List<Operation> findByFacts(Dossier part) {

@@ -3,6 +3,7 @@ package dev.anachron.check.invariant;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
 import dev.anachron.trace.NodeException;
 
 import java.util.List;
@@ -34,8 +35,9 @@ public final class NoExceptions extends AbstractChecker {
         }
         NodeException first = thrown.get(0);
         return Verdict.invalid(
-                first.sentence(),
-                List.of(new Verdict.Evidence(
-                        -1, first.atNanos(), first.sentence(), List.of(first.node()))));
+                        first.sentence(),
+                        List.of(new Verdict.Evidence(
+                                -1, first.atNanos(), first.sentence(), List.of(first.node()))))
+                .with(Violation.Plain.EXCEPTION);
     }
 }

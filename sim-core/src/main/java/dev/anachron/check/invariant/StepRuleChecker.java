@@ -4,6 +4,7 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.CheckedSteps;
@@ -35,7 +36,7 @@ public final class StepRuleChecker extends AbstractChecker {
         BrokenRule broken = steps.broken().get(rule);
         Long tests = steps.tests().get(rule);
         if (broken != null) {
-            return verdict(broken);
+            return verdict(broken).with(new Violation.BrokenStep(rule, broken));
         } else if (tests == null) {
             return Verdict.unknown(
                     "It was not checked: the protocol must declare this rule, and 'expect' must name it."

@@ -7,6 +7,7 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
@@ -15,6 +16,9 @@ import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +27,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Termination: in the end all decide. No run proves that they never will, so there is a deadline. A change
@@ -83,9 +86,10 @@ public final class Termination extends AbstractChecker {
 
     private static Verdict undecided(Operation change, long waitedNanos) {
         return Verdict.invalid(
-                change.client() + " waited for " + change.command().text() + " for "
-                        + SimTime.span(waitedNanos) + ", and no node ever decided it.",
-                List.of(new Evidence(change.id(), change.invokedNanos(), change.text())));
+                        change.client() + " waited for " + change.command().text() + " for "
+                                + SimTime.span(waitedNanos) + ", and no node ever decided it.",
+                        List.of(new Evidence(change.id(), change.invokedNanos(), change.text())))
+                .with(new Violation.Exceeded("termination"));
     }
 
     /** The decisions of all nodes. */

@@ -4,6 +4,8 @@ import dev.anachron.base.LogRequest;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
@@ -28,6 +30,7 @@ public final class OrderedLogs extends AbstractChecker {
 
     @Override
     public Verdict check(Dossier part) {
-        return new LogAnomalies(part.history()).verdict();
+        return Violations.marked(
+                new LogAnomalies(part.history()).verdict(), Violation.Conflict.Kind.WORKLOAD, part);
     }
 }

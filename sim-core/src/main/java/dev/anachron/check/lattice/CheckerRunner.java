@@ -208,7 +208,15 @@ public final class CheckerRunner {
         for (String weaker : Lattice.implied(stronger)) {
             Verdict own = verdicts.get(weaker);
             if (own != null && own.status() != Status.VALID) {
-                verdicts.put(weaker, tested ? Verdict.valid(reason) : Verdict.untested(reason));
+                // Reads that differ must not be passed over, even if a late write can explain them.
+                String all = own.status() == Status.UNKNOWN
+                                && !own.evidence().isEmpty()
+                                && weaker.equals("convergence")
+                        ? reason + " Yet " + own.evidence().get(0).text() + " and "
+                                + own.evidence().get(1).text()
+                                + "; only a change of unknown outcome can explain that."
+                        : reason;
+                verdicts.put(weaker, tested ? Verdict.valid(all) : Verdict.untested(all));
             }
         }
     }

@@ -3,56 +3,46 @@ package dev.anachron.check.lost;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation.LostWrite;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
-import java.util.ArrayList;
+
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Judges each final read of a set, a counter or a register by the changes of its object. */
+/** Judges the final reads of a run: they lack no {@linkplain Losses write}, and have nothing that no client added. */
 final class FinalValues {
-    private final History object;
-    private final List<Operation> changes;
+    private FinalValues() {}
 
-    private FinalValues(History object) {
-        this.object = object;
-        this.changes = object.operations().stream()
-                .filter(one -> !one.command().readsOnly())
+    static Verdict judge(Dossier run) {
+        History history = run.history();
+        List<LastRead> judged = LastRead.of(run).stream()
+                .filter(last -> history.isFinal(last.read())
+                        && last.changes().size() + last.overwrites().size() > 0)
                 .toList();
-    }
-
-    static Verdict judge(History history) {
-        long judged = 0;
-        long unanswered = 0;
-        for (History object : history.byKey().values()) {
-            FinalValues values = new FinalValues(object);
-            for (Operation read : object.operations()) {
-                if (!history.isFinal(read) || !read.isRead()) {
-                    continue;
-                }
-                Verdict verdict = read.ok() ? values.judge(read) : null;
-                if (verdict != null && verdict.status() == Verdict.Status.INVALID) {
-                    return verdict;
-                }
-                judged += verdict == null ? 0 : 1;
-                unanswered += read.ok() ? 0 : 1;
+        for (LastRead last : judged) {
+            Verdict verdict = judge(last, run);
+            if (verdict.status() == Verdict.Status.INVALID) {
+                return verdict;
             }
         }
-        return judged == 0
+        long unanswered = history.operations().stream()
+                .filter(one -> one.isRead() && !one.ok() && history.isFinal(one))
+                .count();
+        return judged.isEmpty()
                 ? Verdict.untested(
                         unanswered > 0
                                 ? "No final read was answered."
                                 : "There was no final read of a set, a counter or a register that had been changed.")
                 : Verdict.validFor(
-                        judged,
+                        judged.size(),
                         "final read",
                         "shows all that was acknowledged."
                                 + (unanswered == 0
@@ -61,98 +51,61 @@ final class FinalValues {
                                                 + " had no answer."));
     }
 
-    /** Null for an object of another type. */
-    private @Nullable Verdict judge(Operation read) {
-        if (all(one -> one instanceof Command.Insert || one instanceof Command.Remove)) {
-            return ofSet(read);
-        } else if (all(Command.Add.class::isInstance)) {
-            List<Operation> both = new ArrayList<>(changes);
-            both.add(read);
-            return LostSums.judge(object.with(both), Collections.singleton(read.invokedNanos()));
-        } else if (all(one -> one instanceof Command.Write || one instanceof Command.Delete)) {
-            return ofRegister(read);
+    private static Verdict judge(LastRead last, Dossier run) {
+        Operation read = last.read();
+        if (last.isCounter() && last.overwrites().isEmpty()) {
+            return LostSums.judge(
+                    run.history()
+                            .with(Stream.concat(last.changes().stream(), Stream.of(read))
+                                    .toList()),
+                    Collections.singleton(read.invokedNanos()));
         }
-        return null;
-    }
-
-    private boolean all(Predicate<Command> kind) {
-        return !changes.isEmpty() && changes.stream().map(Operation::command).allMatch(kind);
-    }
-
-    /** As in Jepsen's set-full, an item also counts once a read has shown it. */
-    private Verdict ofSet(Operation read) {
-        Value.Items shown = Value.Items.of(read.value());
-        Map<Value, Operation> missing = new LinkedHashMap<>();
-        Map<Value, Operation> added = new LinkedHashMap<>();
-        for (Operation change : changes) {
-            if (change.command() instanceof Command.Insert insert) {
-                added.putIfAbsent(insert.item(), change);
-                if (!shown.has(insert.item())
-                        && (isDone(change, read) || wasRead(insert.item(), read))) {
-                    missing.putIfAbsent(insert.item(), change);
-                }
-            }
+        String name = "the final read" + (read.servedBy() == null ? "" : " at " + read.servedBy());
+        List<Operation> lost = Stream.concat(
+                        Losses.inLastReads(run)
+                                .filter(loss -> read.equals(loss.read()))
+                                .map(LostWrite::write),
+                        onlyRead(last, run.history()))
+                .toList();
+        List<Value> items = items(lost);
+        if (!lost.isEmpty()) {
+            return Verdict.invalid(
+                    items.isEmpty()
+                            ? lost.get(0).command().text() + " is lost: " + name + " returned "
+                                    + Value.brief(read.value()) + "."
+                            : NothingLost.named(items) + " lost: " + name + " does not have "
+                                    + (items.size() == 1 ? "it." : "them."),
+                    List.of(Evidence.of(lost.get(0)), Evidence.of(read)));
         }
-        for (Operation change : changes) {
-            if (change.command() instanceof Command.Remove remove
-                    && change.outcome() != Outcome.FAIL) {
-                missing.remove(remove.item());
-            }
-        }
-        if (!missing.isEmpty()) {
-            return lost(
-                    NothingLost.named(List.copyOf(missing.keySet())) + " lost: " + name(read)
-                            + " does not have " + (missing.size() == 1 ? "it." : "them."),
-                    missing.values().iterator().next(),
-                    read);
-        }
-        return shown.items().stream()
-                .filter(item -> !added.containsKey(item))
+        Set<Value> added = new LinkedHashSet<>(items(last.changes()));
+        boolean isSet = last.overwrites().isEmpty()
+                && !(last.changes().get(0).command() instanceof Command.Append);
+        return Value.Items.of(read.value()).items().stream()
+                .filter(item -> isSet && !added.contains(item))
                 .findFirst()
                 .map(item -> Verdict.invalid(
-                        "No client added " + item.text() + ", and " + name(read) + " has it.",
+                        "No client added " + item.text() + ", and " + name + " has it.",
                         List.of(Evidence.of(read))))
                 .orElse(Verdict.valid(""));
     }
 
-    private static boolean isDone(Operation change, Operation read) {
-        return change.ok() && change.precedes(read);
+    private static List<Value> items(List<Operation> changes) {
+        return changes.stream()
+                .flatMap(one -> Stream.ofNullable(Operations.addedItem(one.command())))
+                .distinct()
+                .toList();
     }
 
-    private boolean wasRead(Value item, Operation last) {
-        return object.reads()
-                .anyMatch(read ->
-                        read.precedes(last) && Value.Items.of(read.value()).has(item));
-    }
-
-    /** One value must be that of a write which no acknowledged write has followed. */
-    private Verdict ofRegister(Operation read) {
-        Operation latest = changes.stream()
-                .filter(change -> isDone(change, read))
-                .max(Comparator.comparingLong(Operation::invokedNanos))
-                .orElse(null);
-        List<Value> values = read.value() instanceof Value.Siblings siblings
-                ? siblings.values()
-                : List.of(read.value());
-        boolean kept = latest == null
-                || changes.stream()
-                        .anyMatch(change -> change.outcome() != Outcome.FAIL
-                                && !change.precedes(latest)
-                                && values.contains(change.command().appliedTo(Value.NIL)));
-        return kept || latest == null
-                ? Verdict.valid("")
-                : lost(
-                        latest.command().text() + " is lost: " + name(read) + " returned "
-                                + Value.brief(read.value()) + ".",
-                        latest,
-                        read);
-    }
-
-    private static Verdict lost(String reason, Operation change, Operation read) {
-        return Verdict.invalid(reason, List.of(Evidence.of(change), Evidence.of(read)));
-    }
-
-    private static String name(Operation read) {
-        return "the final read" + (read.servedBy() == null ? "" : " at " + read.servedBy());
+    /** As in Jepsen's set-full, an item without an acknowledgement counts once a read has shown it. */
+    private static Stream<Operation> onlyRead(LastRead last, History history) {
+        return last.changes().stream()
+                .filter(one -> one.command() instanceof Command.Insert insert
+                        && !(one.ok() && one.precedes(last.read()))
+                        && last.overwrites().isEmpty()
+                        && last.lacksItem(one)
+                        && history.reads()
+                                .anyMatch(read -> read.precedes(last.read())
+                                        && read.command().key().equals(insert.key())
+                                        && Value.Items.of(read.value()).has(insert.item())));
     }
 }

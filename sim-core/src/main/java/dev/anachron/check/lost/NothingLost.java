@@ -6,14 +6,18 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The promise of a set, a counter or a queue whose replicas only converge: no acknowledged change
@@ -29,9 +33,9 @@ public final class NothingLost extends AbstractChecker {
 
     private static final int NAMED = 5;
 
-    private final Function<History, Verdict> judge;
+    private final Function<Dossier, Verdict> judge;
 
-    private NothingLost(Function<History, Verdict> judge) {
+    private NothingLost(Function<Dossier, Verdict> judge) {
         super(NAME, PROMISE);
         this.judge = judge;
     }
@@ -48,7 +52,11 @@ public final class NothingLost extends AbstractChecker {
         // The result of a run names its replicas and its final reads, and is judged as the run was.
         boolean ofRun =
                 history.reads().anyMatch(read -> history.isFinal(read) && read.servedBy() != null);
-        return !added ? null : ofRun ? BY_FINAL_READS : new NothingLost(LostElements::judge);
+        return !added
+                ? null
+                : ofRun
+                        ? BY_FINAL_READS
+                        : new NothingLost(run -> LostElements.judge(run.history()));
     }
 
     /**
@@ -59,7 +67,7 @@ public final class NothingLost extends AbstractChecker {
      */
     public static NothingLost ofQueues(
             Predicate<Operation> drained, Predicate<Operation> doubtful) {
-        return new NothingLost(history -> LostItems.judge(history, drained, doubtful));
+        return new NothingLost(run -> LostItems.judge(run.history(), drained, doubtful));
     }
 
     /**
@@ -68,7 +76,7 @@ public final class NothingLost extends AbstractChecker {
      * @param lastReads when these reads were invoked
      */
     public static NothingLost ofCounters(Set<Long> lastReads) {
-        return new NothingLost(history -> LostSums.judge(history, lastReads));
+        return new NothingLost(run -> LostSums.judge(run.history(), lastReads));
     }
 
     /** A run is judged by it only on request, since its sets and counters may promise more. */
@@ -79,7 +87,7 @@ public final class NothingLost extends AbstractChecker {
 
     @Override
     public Verdict check(Dossier run) {
-        return judge.apply(run.history());
+        return Violations.marked(judge.apply(run), Violation.Conflict.Kind.WORKLOAD, run);
     }
 
     /** An operation as evidence. */

@@ -2,6 +2,7 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
@@ -26,5 +27,10 @@ public final class Aborts extends AbstractMeasure {
                                 && progress.stage() == Stage.ABORTED)
                         .count()
                 : Double.NaN;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violation.Plain.ABORTS;
     }
 }

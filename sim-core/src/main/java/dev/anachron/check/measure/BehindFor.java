@@ -3,6 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Violation;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -55,5 +56,10 @@ public record BehindFor() implements Measure {
             }
         });
         return entries;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return run.parts().size() > 1 ? Violation.Plain.NONE : Violation.Plain.LAG;
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -69,5 +70,10 @@ public final class ConvergedAfter extends AbstractMeasure {
         }
         Span<Noted> last = times.get(times.size() - 1);
         return last.ended() == null ? last.fromNanos() : SimTime.NEVER;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Waits.longestOutage(run);
     }
 }

@@ -3,6 +3,9 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
+import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.staleness.Atomicity;
 
 /** The least Δ for which all registers are Δ-atomic (Golab, Li and Shah, PODC 2011). */
@@ -30,5 +33,10 @@ public final class Delta extends AbstractMeasure {
             return Double.NaN;
         }
         return most == SimTime.NEVER ? Double.POSITIVE_INFINITY : SimTime.toMillis(most);
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.of(new Linearizable(), run);
     }
 }

@@ -6,13 +6,17 @@ import dev.anachron.base.Value;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.history.Operation;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The number of names that two clients both got. */
 public final class DoubleClaims implements CountedErrors {
@@ -125,5 +129,11 @@ public final class DoubleClaims implements CountedErrors {
         return operation.command() instanceof Command.PutIfAbsent
                 ? operation.value().equals(Value.of(true))
                 : operation.command() instanceof Command.Write && foundNothing;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.conflict(
+                Violation.Conflict.Kind.DOUBLE_CLAIM, Violations.operations(example(run), run));
     }
 }

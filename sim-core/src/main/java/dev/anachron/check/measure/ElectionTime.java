@@ -3,9 +3,12 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Violation;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A percentile of the {@link ElectionTimes}, or their mean.
@@ -52,5 +55,10 @@ public record ElectionTime(@Nullable Percentile percentile) implements Measure {
         }
         long sum = times.stream().mapToLong(Long::longValue).sum();
         return times.isEmpty() ? Double.NaN : SimTime.toMillis(sum) / times.size();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Waits.longestOutage(run);
     }
 }

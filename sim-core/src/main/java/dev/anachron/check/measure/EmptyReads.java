@@ -5,6 +5,8 @@ import dev.anachron.base.Value;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -77,5 +79,10 @@ public final class EmptyReads implements CountedErrors {
     /** Whether it is a plain write; other changes may have had no effect. */
     public static boolean givesValue(Operation operation) {
         return operation.command() instanceof Command.Write;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.conflict(Violation.Conflict.Kind.EMPTY_READS, errors(run));
     }
 }

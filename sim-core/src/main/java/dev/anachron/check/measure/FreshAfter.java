@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -56,5 +58,10 @@ public record FreshAfter(Percentile percentile, boolean swept) implements Measur
         double share = percentile.perMille() / 1000.0;
         long nanos = swept ? visibility.sweptNanos(share) : visibility.freshAfterNanos(share);
         return nanos == SimTime.NEVER ? Double.POSITIVE_INFINITY : SimTime.toMillis(nanos);
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofStalest(run, clients);
     }
 }

@@ -4,6 +4,8 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -86,5 +88,10 @@ public record FreshReads(long afterNanos) implements Measure {
     public double measure(Dossier run) {
         Visibility visibility = run.trace().visibility();
         return visibility.isEmpty() ? Double.NaN : 100 * visibility.freshAt(afterNanos);
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofStalest(run, clients);
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 
 /** The longest queue of requests at any node. */
 public final class LongestQueue extends AbstractMeasure {
@@ -14,5 +15,10 @@ public final class LongestQueue extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         return run.trace().events().longestQueue();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Waits.longestOutage(run);
     }
 }

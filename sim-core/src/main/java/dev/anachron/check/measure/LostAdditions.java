@@ -2,6 +2,9 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.lost.LastRead;
+import dev.anachron.check.lost.Losses;
 
 /** The acknowledged additions that are missing in counters at the end. */
 public final class LostAdditions extends AbstractMeasure {
@@ -14,6 +17,11 @@ public final class LostAdditions extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        return Counted.of(run, count -> Math.max(0, count.acknowledged() - count.shown()));
+        return LastRead.sumOfCounters(run, LastRead::shortfall);
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Losses.example(Losses.ofAdditions(run), run);
     }
 }

@@ -2,6 +2,9 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.lost.LastRead;
+import dev.anachron.check.lost.Losses;
 
 /** The acknowledged items that are missing in carts at the end. */
 public final class LostItems extends AbstractMeasure {
@@ -14,6 +17,16 @@ public final class LostItems extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        return LastReads.count(run, LastReads.Seen::lacksItem);
+        return LastRead.of(run).isEmpty()
+                ? Double.NaN
+                : Losses.ofItems(run)
+                        .mapToInt(loss -> loss.write().id())
+                        .distinct()
+                        .count();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Losses.example(Losses.ofItems(run), run);
     }
 }

@@ -2,7 +2,10 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.MutualExclusion;
 
 /** The number of lost updates of clients that relied on a lock. */
 public final class LostUpdates extends AbstractMeasure {
@@ -16,5 +19,10 @@ public final class LostUpdates extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         return FencedWrites.lost(run.history()).size();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.of(new MutualExclusion(), run);
     }
 }

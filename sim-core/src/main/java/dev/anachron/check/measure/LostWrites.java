@@ -2,7 +2,9 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 
 /** The number of acknowledged writes that were lost, as {@link Durability} defines it. */
 public final class LostWrites extends AbstractMeasure {
@@ -17,5 +19,10 @@ public final class LostWrites extends AbstractMeasure {
     public double measure(Dossier run) {
 
         return Durability.isKnown(run) ? Durability.lost(run).size() : Double.NaN;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Losses.first(Losses.forGood(run));
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.history.Outcome;
 
 /** The number of messages per answered operation, including heartbeats and elections. */
@@ -16,5 +17,10 @@ public final class MessagesPerOperation extends AbstractMeasure {
     public double measure(Dossier run) {
         long answered = run.history().count(Outcome.OK);
         return answered == 0 ? Double.NaN : run.trace().events().sent() / (double) answered;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violation.Plain.MESSAGES;
     }
 }

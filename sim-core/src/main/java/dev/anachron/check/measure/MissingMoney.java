@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.txn.BankChecker;
 import dev.anachron.spi.FinalState;
 
@@ -34,5 +36,12 @@ public final class MissingMoney extends AbstractMeasure {
 
     private static long balance(Value value) {
         return value instanceof Value.Int known ? known.number() : 0;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return run.trace().journal().isEmpty()
+                ? Violations.of(BankChecker.ALL.get(0), run)
+                : Violation.Plain.MISSING_MONEY;
     }
 }

@@ -3,7 +3,11 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.history.Operation;
+
+import java.util.Comparator;
 
 /** The greatest number of concurrent values that a store returned, for the client to merge. */
 public final class MostSiblings extends AbstractMeasure {
@@ -25,5 +29,16 @@ public final class MostSiblings extends AbstractMeasure {
             }
         }
         return most;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofRead(
+                run.history()
+                        .reads()
+                        .filter(read -> read.value() instanceof Value.Siblings)
+                        .max(Comparator.comparingInt(
+                                read -> ((Value.Siblings) read.value()).values().size())),
+                run);
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.base.LogRequest;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
 
 import java.util.List;
@@ -55,5 +56,10 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
         return run.history().operations().stream()
                 .filter(one -> !(one.command() instanceof LogRequest.CommitOffsets))
                 .toList();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Waits.longestOutage(run);
     }
 }

@@ -2,6 +2,8 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -21,5 +23,15 @@ public final class RefusedWrites extends AbstractMeasure {
             refused += operation.outcome() == Outcome.FAIL && FencedWrites.is(operation) ? 1 : 0;
         }
         return refused;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.conflict(
+                Violation.Conflict.Kind.REFUSED_WRITE,
+                run.history().operations().stream()
+                        .filter(one -> one.outcome() == Outcome.FAIL && FencedWrites.is(one))
+                        .limit(1)
+                        .toList());
     }
 }

@@ -4,10 +4,13 @@ import dev.anachron.base.Command;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
+import dev.anachron.check.lost.LastRead;
 import dev.anachron.history.Operation;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The removed items that came back into carts. */
 public final class ReturnedItems implements CountedErrors {
@@ -26,13 +29,19 @@ public final class ReturnedItems implements CountedErrors {
 
     @Override
     public double measure(Dossier run) {
-        return LastReads.count(run, LastReads.Seen::hasItemBack);
+        return LastRead.of(run).isEmpty() ? Double.NaN : errors(run).size();
+    }
+
+    private static Stream<Violation.ReturnedItem> returned(Dossier run) {
+        return LastRead.of(run).stream()
+                .flatMap(last -> last.undoneRemovals()
+                        .map(removal -> new Violation.ReturnedItem(removal, last.read())));
     }
 
     @Override
     public List<Operation> errors(Dossier run) {
-        return LastReads.of(run).stream()
-                .flatMap(seen -> seen.done().filter(seen::hasItemBack))
+        return returned(run)
+                .map(Violation.ReturnedItem::removal)
                 .distinct()
                 .sorted(Comparator.comparing(Operation::id))
                 .toList();
@@ -40,11 +49,8 @@ public final class ReturnedItems implements CountedErrors {
 
     @Override
     public List<Evidence> example(Dossier run) {
-        return LastReads.of(run).stream()
-                .flatMap(seen -> seen.done()
-                        .filter(seen::hasItemBack)
-                        .limit(1)
-                        .map(removal -> example(removal, seen.read())))
+        return returned(run)
+                .map(one -> example(one.removal(), one.read()))
                 .findFirst()
                 .orElse(List.of());
     }
@@ -63,5 +69,10 @@ public final class ReturnedItems implements CountedErrors {
                         read.returnedNanos(),
                         "In the end " + read.client() + " read " + set + ", and " + item
                                 + " was in it again."));
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return returned(run).<Violation>map(one -> one).findFirst().orElse(Violation.Plain.NONE);
     }
 }

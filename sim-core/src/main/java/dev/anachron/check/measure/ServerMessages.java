@@ -3,6 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Sent;
 
@@ -34,5 +35,10 @@ public final class ServerMessages extends AbstractMeasure {
                 .filter(one -> !clients.contains(one.from()) && !clients.contains(one.to()))
                 .count();
         return (sent + run.trace().aftermath().localMessages()) / (double) operations.size();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violation.Plain.MESSAGES;
     }
 }

@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -23,5 +25,10 @@ public final class StalePercentage extends AbstractMeasure implements ClientMeas
     public double measure(Dossier run, String clients) {
         List<ReadStaleness> reads = Staleness.measured(run, clients);
         return 100.0 * reads.stream().filter(ReadStaleness::stale).count() / reads.size();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofStalest(run, clients);
     }
 }

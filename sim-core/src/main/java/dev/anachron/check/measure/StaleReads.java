@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -29,5 +31,10 @@ public final class StaleReads extends AbstractMeasure implements ClientMeasure {
         boolean noneSelected =
                 Staleness.measured(run, clients).isEmpty() && !Staleness.of(run).isEmpty();
         return Staleness.isKnown(run) && !noneSelected ? stale : Double.NaN;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofStalest(run, clients);
     }
 }

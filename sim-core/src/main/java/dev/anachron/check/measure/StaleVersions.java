@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -21,5 +23,10 @@ public final class StaleVersions extends AbstractMeasure implements ClientMeasur
             most = Math.max(most, read.missedWrites());
         }
         return Staleness.measured(run, clients).isEmpty() ? Double.NaN : most;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofStalest(run, clients);
     }
 }

@@ -5,6 +5,8 @@ import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -64,5 +66,11 @@ public record StalenessTime(Percentile percentile) implements ClientMeasure {
                 .mapToLong(ReadStaleness::staleNanos)
                 .sorted()
                 .toArray();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofRead(
+                Violations.operations(example(run, clients), run).stream().findFirst(), run);
     }
 }

@@ -2,6 +2,9 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
+import dev.anachron.check.lost.LastRead;
 
 /** The amount by which counters exceed the sum of all additions at the end. */
 public final class SurplusAdditions extends AbstractMeasure {
@@ -14,6 +17,16 @@ public final class SurplusAdditions extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        return Counted.of(run, count -> Math.max(0, count.shown() - count.asked()));
+        return LastRead.sumOfCounters(run, LastRead::surplus);
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofRead(
+                LastRead.of(run).stream()
+                        .filter(last -> last.surplus() > 0)
+                        .map(LastRead::read)
+                        .findFirst(),
+                run);
     }
 }

@@ -3,6 +3,9 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ProgramOrder;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
+import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.staleness.Atomicity;
 import dev.anachron.history.Operation;
 
@@ -35,5 +38,10 @@ public final class Versions extends AbstractMeasure {
             return Double.NaN;
         }
         return most == Integer.MAX_VALUE ? Double.POSITIVE_INFINITY : most;
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.of(new Linearizable(), run);
     }
 }

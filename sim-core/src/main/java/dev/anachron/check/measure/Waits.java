@@ -5,18 +5,21 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why clients got no answer, or had to wait for one. The longest outage of a run has a story.
@@ -131,6 +134,24 @@ public final class Waits {
                 : Collections.max(
                         run.parts(),
                         Comparator.comparingLong(part -> longestNanos(waits(subject, part))));
+    }
+
+    /** The longest wait as a violation. */
+    public static Violation violation(String subject, Dossier run) {
+        Dossier part = worstPart(subject, run);
+        return longest(subject, part)
+                .map(wait -> {
+                    NodeId client = wait.client();
+                    return client == null
+                            ? new Violation.Elections(wait.time(), part.shard().name())
+                            : (Violation) new Violation.Outage(
+                                    client, wait.time(), part.shard().name());
+                })
+                .orElse(Violation.Plain.NONE);
+    }
+
+    static Violation longestOutage(Dossier run) {
+        return violation("unavailable-for", run);
     }
 
     /** The wait that the story tells. */

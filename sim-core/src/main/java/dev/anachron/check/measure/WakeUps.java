@@ -2,6 +2,7 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.check.coordination.Wakings;
 
 /** How often a watch woke a client. */
@@ -20,5 +21,10 @@ public final class WakeUps extends AbstractMeasure {
         return run.answer(Wakings.OF).stream()
                 .mapToInt(waking -> waking.clients().size())
                 .sum();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violation.Plain.WAKE_UPS;
     }
 }

@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -55,5 +57,10 @@ public record WithinVersions(int versions) implements ClientMeasure {
             within += read.missedWrites() < versions ? 1 : 0;
         }
         return reads.isEmpty() ? Double.NaN : 100.0 * within / reads.size();
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violations.ofStalest(run, clients);
     }
 }

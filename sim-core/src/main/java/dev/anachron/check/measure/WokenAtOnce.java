@@ -2,6 +2,7 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.check.coordination.Wakings;
 
 /** The size of the largest herd. */
@@ -21,5 +22,10 @@ public final class WokenAtOnce extends AbstractMeasure {
                 .mapToInt(waking -> waking.clients().size())
                 .max()
                 .orElse(0);
+    }
+
+    @Override
+    public Violation violation(Dossier run, String clients) {
+        return Violation.Plain.WAKE_UPS;
     }
 }

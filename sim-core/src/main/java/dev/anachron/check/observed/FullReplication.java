@@ -13,12 +13,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Since when every replica has held a write, by the facts of the nodes. */
-final class FullReplication {
+public final class FullReplication {
+    private static final Dossier.Question<FullReplication> QUESTION = FullReplication::new;
+
     private final Dossier run;
     /** By version and node, when the node last got it. */
     private final Map<Version, Map<NodeId, Long>> gains = new LinkedHashMap<>();
 
-    FullReplication(Dossier run) {
+    public static FullReplication of(Dossier run) {
+        return run.answer(QUESTION);
+    }
+
+    private FullReplication(Dossier run) {
         this.run = run;
         for (Noted noted : run.trace().events().noted(Fact.Apply.class)) {
             gain(((Fact.Apply) noted.fact()).entry(), noted);
@@ -38,7 +44,7 @@ final class FullReplication {
     }
 
     /** {@link SimTime#NEVER} if some replica never got it, or may have lost it in a crash. */
-    long sinceNanos(Operation write) {
+    public long sinceNanos(Operation write) {
         Map<NodeId, Long> got = gains.getOrDefault(write.version(), Collections.emptyMap());
         long latestNanos = 0;
         for (NodeId node : run.trace().shards().of(write.command().key()).nodes()) {

@@ -11,6 +11,9 @@ import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -23,14 +26,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The acknowledged writes that reads lack and never show again. Such a write is lost if a strong read lacks it at a node that
  * {@linkplain Recovery#mustShow must show} it, or if the final reads at all nodes do.
  */
 public final class ObservedLosses {
-    private static final Dossier.Question<FullReplication> REPLICATION = FullReplication::new;
 
     private final Dossier run;
     private final BitSet counted = new BitSet();
@@ -144,7 +145,7 @@ public final class ObservedLosses {
 
     /** Whether every replica got the write, and no read contradicts that: neither the last one, nor a strong one. */
     private boolean wasOnlyLate(Operation write, ObservedObject object) {
-        long sinceNanos = run.answer(REPLICATION).sinceNanos(write);
+        long sinceNanos = FullReplication.of(run).sinceNanos(write);
         List<ObservedRead> reads = object.reads();
         for (int i = reads.size() - 1;
                 i >= 0 && reads.get(i).read().invokedNanos() >= sinceNanos;

@@ -6,6 +6,7 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.order.Cycle.Step;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 
@@ -13,8 +14,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -83,9 +87,31 @@ public final class Witness {
         }
         return Verdict.invalid(
                 on.history().words().text(operation) + ", but "
-                        + (expected == null ? operation.value() : expected).text()
-                        + " was never written to " + operation.command().key() + ".",
+                        + repeated(operation, on.history())
+                                .orElse((expected == null ? operation.value() : expected).text()
+                                        + " was never written to "
+                                        + operation.command().key())
+                        + ".",
                 evidence);
+    }
+
+    /** An item that a list has more often than it was appended. */
+    private static Optional<String> repeated(Operation read, History history) {
+        Map<Value, Integer> shown = new LinkedHashMap<>();
+        Map<Value, Integer> appended = new LinkedHashMap<>();
+        Value.items(read.value()).forEach(item -> shown.merge(item, 1, Integer::sum));
+        for (Operation one : history.operations()) {
+            if (one.command() instanceof Command.Append append
+                    && append.key().equals(read.command().key())) {
+                appended.merge(append.item(), 1, Integer::sum);
+            }
+        }
+        return appended.entrySet().stream()
+                .filter(one -> shown.getOrDefault(one.getKey(), 0) > one.getValue())
+                .findFirst()
+                .map(one -> one.getKey().text() + " was appended "
+                        + (one.getValue() == 1 ? "once" : one.getValue() + " times")
+                        + ", and is there " + shown.get(one.getKey()) + " times");
     }
 
     private Verdict cycle(List<Step> cycle) {

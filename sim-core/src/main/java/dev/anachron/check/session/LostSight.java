@@ -8,6 +8,9 @@ import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Witness;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds sessions whose later reads miss something, by the contents of sets and counters. This needs
@@ -160,7 +162,11 @@ final class LostSight {
         return Verdict.invalid(
                 back.text() + " at " + SimTime.moment(back.invokedNanos(), before.returnedNanos())
                         + ", after " + before.text() + " at "
-                        + SimTime.moment(before.returnedNanos(), back.invokedNanos()) + ".",
+                        + SimTime.moment(before.returnedNanos(), back.invokedNanos())
+                        + (known == sight.last && sight.additions.size() > 1
+                                ? ". Its own additions alone come to " + sight.sum
+                                : "")
+                        + ".",
                 Witness.evidence(
                         on,
                         IntStream.concat(

@@ -10,10 +10,15 @@ import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.FinalState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +27,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The promises of a bank whose transactions only move money between accounts. */
 public final class BankChecker extends AbstractChecker {
@@ -105,11 +109,14 @@ public final class BankChecker extends AbstractChecker {
         Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
         List<Evidence> reads = verdict.evidence();
         boolean wrong = name().equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
-        return wrong
-                ? explained(run, verdict.reason(), reads.get(reads.size() - 1))
-                        .or(() -> explained(run, verdict.reason(), reads.get(0)))
-                        .orElse(Verdict.invalid(verdict.reason(), reads))
-                : verdict;
+        return Violations.marked(
+                wrong
+                        ? explained(run, verdict.reason(), reads.get(reads.size() - 1))
+                                .or(() -> explained(run, verdict.reason(), reads.get(0)))
+                                .orElse(Verdict.invalid(verdict.reason(), reads))
+                        : verdict,
+                wrong ? Violation.Conflict.Kind.WRONG_TOTAL : Violation.Conflict.Kind.OVERDRAFT,
+                run);
     }
 
     /** The transfers behind a read. The first total may be the wrong one, and not the later one. */

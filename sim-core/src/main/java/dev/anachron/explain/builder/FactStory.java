@@ -1,5 +1,6 @@
 package dev.anachron.explain.builder;
 
+import dev.anachron.check.Violation;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -63,13 +64,9 @@ public final class FactStory {
                 : new Conclusion.Broken(endNanos, shown);
     }
 
-    /** Tells of the step that broke the rule with this name. */
-    public static List<Claim> ofRule(String name, StoryBuilder story) {
-        FactStory teller = new FactStory(story);
-        return story.trace().aftermath().steps().broken().entrySet().stream()
-                .filter(one -> one.getKey().text().equals(name))
-                .flatMap(one -> teller.ofRule(one.getKey(), one.getValue()).stream())
-                .toList();
+    /** Tells of the step that broke a rule. */
+    public static List<Claim> of(Violation.BrokenStep broken, StoryBuilder story) {
+        return new FactStory(story).ofRule(broken.rule(), broken.step());
     }
 
     private List<Claim> ofRule(StepRule rule, BrokenRule broken) {
@@ -227,10 +224,7 @@ public final class FactStory {
         long sinceNanos = Stream.concat(
                         shown.stream().map(Noted::atNanos), steps.stream().map(Claim::atNanos))
                 .reduce(conclusion.atNanos(), Math::min);
-        return Stream.concat(
-                        story.end(sinceNanos, conclusion.atNanos(), null).stream(),
-                        Stream.of(conclusion))
-                .toList();
+        return story.end(sinceNanos, conclusion.atNanos(), conclusion);
     }
 
     /** Tells how several nodes came to lead one epoch. */

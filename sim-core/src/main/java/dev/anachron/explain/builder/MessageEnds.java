@@ -16,6 +16,9 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Follows messages to their ends, and counts those that ended alike. */
 public final class MessageEnds {
@@ -33,19 +35,14 @@ public final class MessageEnds {
 
     private final StoryBuilder story;
     private final long untilNanos;
-    private final long lateNanos;
+
     private final Map<Long, Sent> underWay = new LinkedHashMap<>();
     private final Set<Long> notAwaited = new TreeSet<>();
     private final Map<List<Object>, Path.Messages> byLink = new LinkedHashMap<>();
 
     /** For messages that were needed by this moment. */
     public MessageEnds(StoryBuilder story, long untilNanos) {
-        this(story, untilNanos, LONG_NANOS);
-    }
 
-    /** Messages that take this long count as late, too. */
-    public MessageEnds(StoryBuilder story, long untilNanos, long lateNanos) {
-        this.lateNanos = Math.min(lateNanos, LONG_NANOS);
         this.story = story;
         this.untilNanos = untilNanos;
     }
@@ -88,7 +85,7 @@ public final class MessageEnds {
             count(sent, disturbance, arrivedNanos);
         } else if (stop != null && stop.began().change() == ProcessChanged.Change.PAUSED) {
             count(sent, End.RECEIVER_PAUSED, stop.began().fault(), SimTime.NEVER);
-        } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= lateNanos) {
+        } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
             count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
         } else if (awaited && handledNanos > untilNanos) {
             count(sent, End.UNDER_WAY, TraceEvent.NO_FAULT, handledNanos);
@@ -129,7 +126,7 @@ public final class MessageEnds {
                 : Purpose.OTHER;
     }
 
-    /** The ends, after the whole trace: first those for which the violation needs a fault, then the most frequent ones. */
+    /** The ends, after the whole trace: first those that a fault caused, then the most frequent ones. */
     public List<Path.Messages> ends() {
         Map<List<?>, Path.Messages> bySender = new LinkedHashMap<>();
         byLink().forEach(some -> bySender.merge(
@@ -141,17 +138,12 @@ public final class MessageEnds {
                         some -> Arrays.asList(some.end(), some.purpose(), some.fault(), some.to()),
                         Path.Messages::plus)
                 .stream()
-                .sorted(Comparator.comparing(some -> !isNeeded(some)))
+                .sorted(Comparator.comparing(some -> !some.byFault()))
                 .toList();
     }
 
-    /** Whether the violation needs the fault that ended these messages. */
-    public boolean isNeeded(Path.Messages some) {
-        return some.fault() != null && story.causes.needs(some.fault());
-    }
-
     /** The ends on each link, after the whole trace. */
-    public Collection<Path.Messages> byLink() {
+    private Collection<Path.Messages> byLink() {
         underWay.forEach((id, sent) -> classify(
                 sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
         underWay.clear();

@@ -3,12 +3,13 @@ package dev.anachron.explain.builder;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
-import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.consensus.WrongDecisions;
 import dev.anachron.explain.evidence.NodeFacts;
@@ -16,6 +17,7 @@ import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
@@ -26,6 +28,9 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,18 +39,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the steps of a story, and ends every story in the same way: it goes back from the decisive events along their
- * causes, adds the faults that the violation needs, and puts all in the order of time.
+ * causes, adds the faults of that time, and puts all in the order of time.
  */
 public final class StoryBuilder {
-    /** Of a recurring fault, only the latest strikes are told. */
-    private static final int STRIKES_AT_MOST = 2;
+    /** Of the faults that no step names, only the latest strikes are told. */
+    private static final int STRIKES_AT_MOST = 6;
 
     private static final int CHANGES_AT_MOST = 6;
     private static final int DISTURBED_AT_MOST = 3;
@@ -55,14 +58,14 @@ public final class StoryBuilder {
     private static final int NEAR_CAUSES = 4;
 
     public final Dossier part;
-    public final Causes causes;
+
     private final Set<Claim> steps = new LinkedHashSet<>();
     private final List<TraceEvent> decisive = new ArrayList<>();
     private final Map<Integer, FaultChanged> strikes = new TreeMap<>();
 
-    public StoryBuilder(Dossier part, Causes causes) {
+    public StoryBuilder(Dossier part) {
         this.part = part;
-        this.causes = causes;
+
         timeline()
                 .faults()
                 .forEach(strike -> strikes.putIfAbsent(strike.began().fault(), strike.began()));
@@ -78,6 +81,11 @@ public final class StoryBuilder {
 
     public void add(Claim step) {
         steps.add(step);
+    }
+
+    /** The steps so far. */
+    public Claims told() {
+        return new Claims(List.copyOf(steps));
     }
 
     public void state(Noted noted) {
@@ -104,20 +112,19 @@ public final class StoryBuilder {
         return steps.stream().mapToLong(Claim::atNanos).reduce(atLeastNanos, Math::max);
     }
 
-    /** The first moment at which all faults of a way had struck; 0 if the ways are not known. */
-    public long enoughNanos() {
-        Map<Integer, Long> struck = new TreeMap<>();
-        timeline()
-                .faults()
-                .forEach(strike -> struck.putIfAbsent(
-                        causes.planned().applyAsInt(strike.began()), strike.fromNanos()));
-        return causes.ways().stream()
-                .mapToLong(way -> way.faults().stream()
-                        .mapToLong(fault -> struck.getOrDefault(fault, 0L))
-                        .max()
-                        .orElse(0))
-                .min()
-                .orElse(0);
+    /** The nodes that the story is about. One about transactions covers all shards. */
+    public List<NodeId> nodes() {
+        return trace().shards().all().stream()
+                .flatMap(shard -> shard.nodes().stream())
+                .toList();
+    }
+
+    /** The last inputs that led to an event, the nearest first. */
+    public List<TraceEvent.Input> inputsBefore(TraceEvent event) {
+        return CausalGraph.causes(trace().events(), List.of(event)).values().stream()
+                .flatMap(List::stream)
+                .map(Link::input)
+                .toList();
     }
 
     /** The strike with this number; null for none. */
@@ -128,16 +135,14 @@ public final class StoryBuilder {
     /**
      * The steps and then the conclusion, if there is one.
      *
-     * @param sinceNanos faults that had ended before are left out, unless they are known to be needed
+     * @param sinceNanos faults that had ended before are left out, unless a step names them
      * @param untilNanos later faults are left out
      */
-    public List<Claim> end(long sinceNanos, long untilNanos, @Nullable Conclusion conclusion) {
+    public List<Claim> end(long sinceNanos, long untilNanos, @Nullable Claim conclusion) {
         decisions()
                 .steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost)
                 .forEach(this::add);
-        new Claims(List.copyOf(steps))
-                .all(ConsensusClaim.Decision.class)
-                .forEach(one -> goBackFrom(one.noted()));
+        told().all(ConsensusClaim.Decision.class).forEach(one -> goBackFrom(one.noted()));
         decisions().rule().ifPresent(this::add);
         addDisturbedCauses();
         addFaults(sinceNanos, untilNanos);
@@ -152,7 +157,7 @@ public final class StoryBuilder {
     }
 
     private WrongDecisions decisions() {
-        return new WrongDecisions(new NodeFacts(part), new Claims(List.copyOf(steps)));
+        return new WrongDecisions(new NodeFacts(part), told());
     }
 
     private void addDisturbedCauses() {
@@ -199,80 +204,52 @@ public final class StoryBuilder {
                 disturbance != null
                         ? disturbance.fault()
                         : stop != null ? stop.began().fault() : TraceEvent.NO_FAULT);
-        return fault != null && causes.needs(fault)
+        return fault != null
                 ? Optional.of(new Step.Disturbed(message.atNanos(), message, sent.atNanos()))
                 : Optional.empty();
     }
 
+    /** If no fault lasted into the time of the story, the last one before it is told. */
     private void addFaults(long sinceNanos, long untilNanos) {
-        ways(sinceNanos, untilNanos).stream()
-                .flatMap(way -> way.clocks().stream())
-                .forEach(this::addClock);
+        List<Span<FaultChanged>> lasting = strikes(sinceNanos, untilNanos);
         Stream.concat(
-                        strikes(sinceNanos, untilNanos).stream(),
-                        timeline().faults().stream().filter(this::isNamed))
+                        (lasting.isEmpty()
+                                        ? last(strikes(0, untilNanos), 1)
+                                        : last(lasting, STRIKES_AT_MOST))
+                                .stream(),
+                        timeline().faults().stream()
+                                .filter(strike -> steps.stream()
+                                        .anyMatch(step -> names(step, strike.began()))))
                 .distinct()
-                .collect(Collectors.groupingBy(
-                        strike -> causes.planned().applyAsInt(strike.began()),
-                        TreeMap::new,
-                        Collectors.toList()))
-                .values()
-                .forEach(all -> last(named(all), STRIKES_AT_MOST)
-                        .forEach(strike -> addFault(strike, untilNanos)));
+                .toList()
+                .forEach(strike -> addFault(strike, untilNanos));
     }
 
-    /** The strikes of one fault that ended messages in this story; all if none did. */
-    private List<Span<FaultChanged>> named(List<Span<FaultChanged>> all) {
-        List<Span<FaultChanged>> named = all.stream().filter(this::isNamed).toList();
-        return named.isEmpty() ? all : named;
+    private static boolean names(Claim step, FaultChanged strike) {
+        return (step instanceof Path.Messages some && strike.equals(some.fault()))
+                || (step instanceof RollCall call
+                        && call.peers().stream().anyMatch(peer -> strike.equals(peer.fault())))
+                || (step instanceof Copy.Gone gone
+                        && gone.event() instanceof ProcessChanged restart
+                        && restart.fault() == strike.fault());
     }
 
-    private boolean isNamed(Span<FaultChanged> strike) {
-        return steps.stream()
-                .anyMatch(step ->
-                        step instanceof Path.Messages some && strike.began().equals(some.fault()));
-    }
-
-    /** The strikes that belong to a story about this time. If the causes are not known, those are all that lasted into it. */
+    /** The strikes that lasted into this time. Damaged data and a clock that was moved outlast their faults. */
     public List<Span<FaultChanged>> strikes(long sinceNanos, long untilNanos) {
-        List<Causes.Way> ways = ways(sinceNanos, untilNanos);
         return timeline().faults().stream()
-                .filter(strike -> strike.fromNanos() <= untilNanos)
-                .filter(strike -> causes.known()
-                        ? ways.stream().anyMatch(way -> causes.has(way, strike.began()))
-                        : causes.needs(strike.began()) && lasts(strike, sinceNanos))
+                .filter(strike -> strike.fromNanos() <= untilNanos
+                        && (strike.toNanos() >= sinceNanos
+                                || strike.began().description().lies()
+                                || strike.began().description().type() == FaultType.CLOCK))
                 .toList();
     }
 
-    /** Of several ways, a story is about those that had struck completely, and best about those that still acted. */
-    public List<Causes.Way> ways(long sinceNanos, long untilNanos) {
-        List<Span<FaultChanged>> before = timeline().faults().stream()
-                .filter(strike -> strike.fromNanos() <= untilNanos)
-                .toList();
-        Set<Integer> struck = before.stream()
-                .map(strike -> causes.planned().applyAsInt(strike.began()))
-                .collect(Collectors.toCollection(TreeSet::new));
-        List<Causes.Way> whole = causes.ways().stream()
-                .filter(way -> struck.containsAll(way.faults()))
-                .toList();
-        List<Causes.Way> acting = whole.stream()
-                .filter(way -> way.faults().isEmpty()
-                        || before.stream()
-                                .anyMatch(strike -> causes.has(way, strike.began())
-                                        && lasts(strike, sinceNanos)))
-                .toList();
-        return !acting.isEmpty() ? acting : whole.isEmpty() ? causes.ways() : whole;
-    }
-
-    private static boolean lasts(Span<FaultChanged> strike, long sinceNanos) {
-        return strike.toNanos() >= sinceNanos || strike.began().description().lies();
-    }
-
-    private void addClock(NodeId node) {
+    /** Tells of the clocks whose timers ran at a wrong speed from the start. */
+    public void tellDriftingClocks() {
         trace().of(ClockChanged.class)
-                .filter(clock -> clock.node().equals(node))
-                .findFirst()
-                .ifPresent(clock -> add(new Step.Clock(clock.atNanos(), clock)));
+                .filter(clock -> clock.atNanos() == 0 && clock.monotonic().driftPpb() != 0)
+                .limit(FACTS_AT_MOST)
+                .forEach(clock -> add(new Step.Clock(0, clock)));
     }
 
     /** A fault without sentences of its own is told by what it did to processes. */
@@ -280,7 +257,8 @@ public final class StoryBuilder {
         boolean began = addSentence(strike.began());
         if (strike.toNanos() <= untilNanos
                 && strike.ended() instanceof FaultChanged end
-                && addSentence(end)) {
+                && addSentence(end)
+                && end.description().type() != FaultType.DISK) {
             return;
         }
         Map<List<Object>, List<ProcessChanged>> together = trace().of(ProcessChanged.class)

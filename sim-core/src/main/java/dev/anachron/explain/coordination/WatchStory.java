@@ -2,10 +2,7 @@ package dev.anachron.explain.coordination;
 
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.check.coordination.Wakings;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -31,20 +28,7 @@ public final class WatchStory {
 
     /** Empty unless the read used a copy of a watched value, and missed an acknowledged write. */
     public static List<Claim> ofCopy(Operation read, StoryBuilder story) {
-        // Every copy is old for a moment, so a mistake that keeps it old says more than the first
-        // such read.
-        return Staleness.of(story.part).stream()
-                .filter(one -> one.stale() && one.read().servedBy() == null)
-                .max(Comparator.comparingLong(ReadStaleness::staleNanos))
-                .map(stalest -> tell(stalest.read(), new StoryBuilder(story.part, story.causes)))
-                .filter(claims -> new Claims(claims)
-                        .all(CoordinationClaim.OldCopy.class)
-                        .anyMatch(old -> old.why() == CoordinationClaim.OldCopy.Why.NO_WATCH
-                                || old.why() == CoordinationClaim.OldCopy.Why.ANSWER_IGNORED))
-                .orElseGet(() -> tell(read, story));
-    }
 
-    private static List<Claim> tell(Operation read, StoryBuilder story) {
         List<Operation> writes = story.part.history().operations().stream()
                 .filter(one -> one.ok()
                         && !one.isRead()

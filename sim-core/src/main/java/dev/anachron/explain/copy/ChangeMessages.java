@@ -3,9 +3,8 @@ package dev.anachron.explain.copy;
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.explain.Path;
-import dev.anachron.explain.Tally;
 import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Copies;
@@ -18,7 +17,6 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +39,11 @@ record ChangeMessages(
 
     /**
      * Tells where the messages ended that would have brought it to nodes which lacked it. Those are the messages that name its
-     * version, and those of a handler that got it. Without any, a fault may have hit others, and the nodes never asked.
+     * version, and those of a handler that got it.
      */
     void tell(List<NodeId> lacking, long sinceNanos, long neededNanos) {
         MessageEnds carriers = new MessageEnds(story, neededNanos);
-        MessageEnds others = new MessageEnds(story, neededNanos);
+
         Reasons refusals = new Reasons();
         Set<NodeId> addressed = new TreeSet<>();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
@@ -62,10 +60,10 @@ record ChangeMessages(
                 .filter(reason -> reason.kind() == Reason.Kind.REFUSES && !decided)
                 .forEach(reason -> reasons.put(reason.cause(), reason));
         for (TraceEvent event : story.trace().events()) {
-            if (carriers.isOver(event) && others.isOver(event)) {
+            if (carriers.isOver(event)) {
                 break;
             }
-            others.take(event);
+
             Sent handled = carriers.take(event);
             if (handled != null && lacking.contains(handled.to())) {
                 Reason reason = reasons.get(((Delivered) event).number());
@@ -90,9 +88,7 @@ record ChangeMessages(
                 if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
                     follow(sent, addressed, carriers);
                 }
-                if (!carries || !wanted) {
-                    others.follow(sent);
-                } else if (hasLog && !gaining.contains(sent.cause())) {
+                if (carries && wanted && hasLog && !gaining.contains(sent.cause())) {
                     sendingLog.add(link);
                 }
             }
@@ -103,20 +99,13 @@ record ChangeMessages(
                         refusals.refusals().stream())
                 .limit(ENDS_AT_MOST)
                 .toList();
-        boolean byFault = ends.stream()
-                .anyMatch(end -> end instanceof Path.Messages some && carriers.isNeeded(some));
+        boolean byFault =
+                ends.stream().anyMatch(end -> end instanceof Path.Messages some && some.byFault());
         ends.stream()
                 .filter(end -> !(byFault
                         && end instanceof Path.Messages some
                         && some.end() == Path.End.IGNORED))
                 .forEach(story::add);
-        if (!lacking.isEmpty() && !byFault) {
-            others.ends().stream()
-                    .filter(some -> story.causes.known() && others.isNeeded(some))
-                    .min(Comparator.comparing((Path.Messages some) ->
-                            Collections.disjoint(Tally.union(some.by(), some.to()), lacking)))
-                    .ifPresent(story::add);
-        }
     }
 
     /** Heartbeats and digests name a version, too, so a node awaits only the first message that also names the object. */
@@ -150,7 +139,7 @@ record ChangeMessages(
                 news.follow(sent);
             }
         }
-        news.ends().stream().filter(news::isNeeded).limit(1).forEach(story::add);
+        news.ends().stream().filter(Path.Messages::byFault).limit(1).forEach(story::add);
     }
 
     private boolean isNode(NodeId party) {

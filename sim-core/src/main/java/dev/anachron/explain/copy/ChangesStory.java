@@ -1,12 +1,16 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation.WrongAnswer;
+import dev.anachron.check.WrongAnswers;
 import dev.anachron.check.order.WriteOrder;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
+import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.evidence.VersionPresence;
@@ -34,7 +38,21 @@ public final class ChangesStory {
                 && !hadWhenMaking(first, last, story.part)
                 && !hadWhenMaking(last, first, story.part);
         if (!apart) {
-            return ReadStory.of(last, changes, story);
+            boolean missed = first.precedes(last)
+                    && WriteOrder.of(story.part).leaderless()
+                    && !hadWhenMaking(last, first, story.part);
+            return ReadStory.of(
+                    missed
+                            ? new WrongAnswer(
+                                    last,
+                                    Change.of(first),
+                                    first.returnedNanos(),
+                                    null,
+                                    false,
+                                    null,
+                                    changes)
+                            : WrongAnswers.of(last, changes, story.part),
+                    story);
         }
         for (Operation own : changes) {
             Change other = Change.of(own.equals(first) ? last : first);
@@ -76,7 +94,7 @@ public final class ChangesStory {
     }
 
     /** Whether the node that made one change had another one then, or this is not known. */
-    static boolean hadWhenMaking(Operation own, Operation other, Dossier part) {
+    private static boolean hadWhenMaking(Operation own, Operation other, Dossier part) {
         Noted made = new VersionPresence(Change.of(own), part).made();
         if (made == null) {
             return true;
@@ -87,5 +105,20 @@ public final class ChangesStory {
                 || (madeOf == null
                         ? before.holders().contains(made.node())
                         : madeOf.stream().anyMatch(((VersionPresence) before.presence())::covers));
+    }
+
+    /** Tells that a client wrote without having read another write, which is how siblings arise. */
+    static void tellUnread(Operation write, Operation other, StoryBuilder story) {
+        Value value = other.command().appliedTo(Value.NIL);
+        if (story.part
+                .history()
+                .reads()
+                .noneMatch(read -> read.client().equals(write.client())
+                        && read.invokedNanos() <= write.invokedNanos()
+                        && (read.value() instanceof Value.Siblings all
+                                ? all.values().contains(value)
+                                : read.value().equals(value)))) {
+            story.add(new NodeClaim.Unread(write.invokedNanos(), write, other));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Version;
+import dev.anachron.check.WrongAnswers;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
@@ -49,7 +50,7 @@ public final class DivergenceStory {
                     diverged);
         }
         Operation wrong =
-                MissedChange.of(one, List.of(one), story.part).change() != null ? one : other;
+                WrongAnswers.of(one, List.of(one), story.part).missed() != null ? one : other;
         UnnotedLosses unnoted = new UnnotedLosses(story);
         if (unnoted.applies()
                 && unnoted.tellMerge(
@@ -62,7 +63,8 @@ public final class DivergenceStory {
             return story.end(changedNanos, endNanos, diverged);
         }
         story.add(seen(wrong.equals(one) ? other : one));
-        return ReadStory.of(wrong, List.of(wrong), diverged, story);
+        return ReadStory.of(
+                WrongAnswers.of(wrong, List.of(wrong), story.part), usual -> diverged, story);
     }
 
     private static Claim seen(Operation read) {

@@ -1,6 +1,7 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
+import dev.anachron.check.WrongAnswers;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Step;
@@ -26,7 +27,7 @@ public final class EmptyReadStory {
                 .toList();
         Operation deletion = changes.get(changes.size() - 1);
         if (!(deletion.command() instanceof Command.Delete)) {
-            return ReadStory.of(read, List.of(read), story);
+            return ReadStory.of(WrongAnswers.of(read, List.of(read), story.part), story);
         }
         List<Operation> writes = StoryBuilder.last(
                 changes.stream()

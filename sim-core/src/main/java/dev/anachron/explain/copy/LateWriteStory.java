@@ -1,7 +1,7 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;

@@ -4,20 +4,17 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.evidence.EntryPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;
 import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.List;
 
@@ -42,23 +39,20 @@ public final class LossStory {
         Value remaining = state == null || told == null
                 ? null
                 : state.values(told.command().key()).get(0);
-        long atNanos = story.latestNanos(told == null ? 0 : told.returnedNanos());
+        long toldNanos = story.latestNanos(told == null ? 0 : told.returnedNanos());
+        // If no event shows the loss, the story goes on to the next fault.
+        long atNanos = story.timeline().faults().stream()
+                .mapToLong(Span::fromNanos)
+                .filter(nanos -> nanos > toldNanos
+                        && !merged
+                        && !paths.isExplained()
+                        && paths.copies.election == null)
+                .findFirst()
+                .orElse(toldNanos);
         List<NodeId> left = remaining == null ? paths.copies.keepers() : List.of();
-        left.forEach(node -> tellDown(node, atNanos, story));
-        return story.end(
-                paths.madeNanos(0),
-                Math.max(atNanos, story.enoughNanos()),
-                new Conclusion.Lost(atNanos, change, left, remaining));
-    }
 
-    /** A crash that the loss does not need still explains why a node keeps the change to itself. */
-    private static void tellDown(NodeId node, long atNanos, StoryBuilder story) {
-        Span<ProcessChanged> stop = story.timeline().stop(node, atNanos);
-        FaultChanged strike = stop == null ? null : story.strike(stop.began().fault());
-        if (stop != null && stop.ended() == null && strike != null && !story.causes.needs(strike)) {
-            story.add(new Step.Processes(
-                    stop.fromNanos(), stop.began().change(), List.of(node), strike.fault()));
-        }
+        return story.end(
+                paths.madeNanos(0), atNanos, new Conclusion.Lost(atNanos, change, left, remaining));
     }
 
     private static void follow(Change change, ChangePaths paths, StoryBuilder story) {

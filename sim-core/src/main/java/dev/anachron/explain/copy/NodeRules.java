@@ -5,7 +5,6 @@ import dev.anachron.explain.Copy;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
-import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -67,13 +66,7 @@ public record NodeRules(StoryBuilder story) {
     /** A lease or a bound on staleness is only as good as the clock that measures it. */
     public void tellClock(NodeId node, long atNanos) {
         long errorNanos = Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
-        boolean needed = story.causes.ways().stream()
-                        .anyMatch(way -> way.clocks().contains(node))
-                || (story.causes.known()
-                        && story.strikes(0, atNanos).stream()
-                                .anyMatch(strike ->
-                                        strike.began().description().type() == FaultType.CLOCK));
-        if (needed && errorNanos != 0) {
+        if (errorNanos != 0) {
             story.add(new Copy.ClockError(atNanos, node, errorNanos));
         }
     }

@@ -4,7 +4,9 @@ import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
+import dev.anachron.check.Dossier;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.HeldVersion;
 import dev.anachron.explain.Tally;
@@ -15,22 +17,60 @@ import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Tells which replicas counted for a write and for a read, and what each had. */
-record QuorumSets(StoryBuilder story, Change change) {
+public record QuorumSets(StoryBuilder story, Change change) {
 
     /** The versions of more nodes would not fit into a picture. */
     private static final int NODES_AT_MOST = 9;
+
+    /** Why a read was fresh: who had confirmed its write, and who answered. Of the reads since the last fault began, the first is told. */
+    public static List<Claim> overlap(Dossier run) {
+        long faultNanos = run.timeline().faults().stream()
+                .mapToLong(Span::fromNanos)
+                .max()
+                .orElse(0);
+        Operation read = run.history()
+                .reads()
+                .filter(one -> run.history().circumstances().leaderless()
+                        && one.servedBy() != null
+                        && !one.version().equals(Version.NONE))
+                .min(Comparator.comparing(one -> one.invokedNanos() < faultNanos))
+                .orElse(null);
+        if (read == null) {
+            return List.of();
+        }
+        StoryBuilder story = new StoryBuilder(run.part(read));
+        story.part.history().operations().stream()
+                .filter(one -> one.ok()
+                        && !one.isRead()
+                        && one.version().equals(read.version())
+                        && one.precedes(read))
+                .limit(1)
+                .map(Change::of)
+                .forEach(change -> {
+                    Noted made = new VersionPresence(change, story.part).made();
+                    QuorumSets sets = new QuorumSets(story, change);
+                    if (made != null && sets.tellConfirmed(made, read.invokedNanos())) {
+                        sets.tellHeard(read, Exchange.of(read, story.trace()));
+                    }
+                });
+        return story.told().has(Copy.Overlap.class) ? story.told().list() : List.of();
+    }
 
     /** Tells who had confirmed the change when its coordinator acknowledged it; returns whether the trace shows that. */
     boolean tellConfirmed(Noted made, long untilNanos) {
@@ -149,15 +189,21 @@ record QuorumSets(StoryBuilder story, Change change) {
         if (then.presence() instanceof VersionPresence versions
                 && versions.key().equals(read.command().key())) {
             List<HeldVersion> replicas = exchange.heard().stream()
-                    .map(heard -> held(heard.replica(), heard.version(), versions))
+                    .map(one -> held(one.replica(), one.version(), versions))
                     .toList();
-            story.add(new Copy.Heard(
+            Copy.Heard heard = new Copy.Heard(
                     served.atNanos(),
                     read,
                     change,
                     served.node(),
                     replicas,
-                    others(then, served.atNanos(), HeldVersion.nodes(replicas))));
+                    others(then, served.atNanos(), HeldVersion.nodes(replicas)));
+            story.add(heard);
+            story.told()
+                    .all(Copy.Confirmed.class)
+                    .filter(write -> write.write().version().equals(change.version())
+                            && write.atNanos() <= read.invokedNanos())
+                    .forEach(write -> story.add(new Copy.Overlap(heard.atNanos(), write, heard)));
         }
     }
 

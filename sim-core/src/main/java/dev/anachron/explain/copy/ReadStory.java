@@ -5,8 +5,11 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
+import dev.anachron.check.Operations;
+import dev.anachron.check.Violation.WrongAnswer;
+import dev.anachron.check.WrongAnswers;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
@@ -22,12 +25,14 @@ import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The story of a wrong answer: which change it missed, and why its node did not have that change. */
 public final class ReadStory {
@@ -47,22 +52,61 @@ public final class ReadStory {
         this.exchange = Exchange.of(answer, story.trace());
     }
 
-    /**
-     * Tells of a read, or of a change whose answer shows the object.
-     *
-     * @param blamed all operations of the verdict
-     */
-    public static List<Claim> of(Operation answer, List<Operation> blamed, StoryBuilder story) {
-        return new ReadStory(story, answer).tell(blamed, UnaryOperator.identity());
+    /** Tells of a read, or of a change whose answer shows the object. Without its node, nothing is known about it. */
+    public static List<Claim> of(WrongAnswer wrong, StoryBuilder story) {
+        return of(wrong, UnaryOperator.identity(), story);
     }
 
     /** The same steps with another conclusion. */
-    static List<Claim> of(
-            Operation answer, List<Operation> blamed, Conclusion conclusion, StoryBuilder story) {
-        return new ReadStory(story, answer).tell(blamed, usual -> conclusion);
+    static List<Claim> of(WrongAnswer wrong, UnaryOperator<Conclusion> ending, StoryBuilder story) {
+        return wrong.answer().servedBy() == null
+                ? List.of()
+                : new ReadStory(story, wrong.answer()).tell(wrong, ending);
     }
 
-    private List<Claim> tell(List<Operation> blamed, UnaryOperator<Conclusion> ending) {
+    private Conclusion conclusion(WrongAnswer wrong) {
+        long atNanos = answer.returnedNanos();
+        Operation before = wrong.before();
+        Change change = wrong.missed();
+        if (before != null) {
+            Value item = wrong.item();
+            return new Conclusion.WentBack(
+                    atNanos,
+                    answer,
+                    before,
+                    wrong.older(),
+                    item != null
+                                    && Value.items(before.value()).contains(item)
+                                    && !Value.items(answer.value()).contains(item)
+                            ? item
+                            : null);
+        } else if (change != null) {
+            return new Conclusion.Stale(
+                    atNanos, answer, change, wrong.sinceNanos(), change.operation() != null);
+        }
+        List<Operation> changes = story.part.history().operations().stream()
+                .filter(one -> !one.isRead()
+                        && one.command().key().equals(answer.command().key()))
+                .toList();
+        long least = changes.stream()
+                .filter(one -> one.ok() && one.precedes(answer))
+                .mapToLong(Operations::delta)
+                .sum();
+        if (answer.isRead()
+                && answer.value() instanceof Value.Int sum
+                && sum.number() < least
+                && changes.stream()
+                        .allMatch(one ->
+                                one.command() instanceof Command.Add add && add.delta() > 0)) {
+            return new Conclusion.ShortSum(atNanos, answer, least);
+        }
+        return WrongAnswers.isUnwritten(answer, story.part.history())
+                ? new Conclusion.Unwritten(atNanos, answer)
+                : new Conclusion.Unexplained(atNanos, answer);
+    }
+
+    private List<Claim> tell(WrongAnswer wrong, UnaryOperator<Conclusion> ending) {
+        List<Operation> blamed = wrong.proof();
         long answeredNanos = exchange.answeredNanos();
         if (exchange.wasAltered(story.trace())) {
             story.add(new Step.Asked(answer.invokedNanos(), answer, null));
@@ -72,12 +116,11 @@ public final class ReadStory {
                     answer.returnedNanos(),
                     new Conclusion.Altered(answer.returnedNanos(), answer));
         }
-        MissedChange missed = MissedChange.of(answer, blamed, story.part);
-        Conclusion conclusion = missed.conclusion();
+        Conclusion conclusion = conclusion(wrong);
         long sinceNanos = blamed.stream()
                 .mapToLong(Operation::invokedNanos)
                 .reduce(answer.invokedNanos(), Math::min);
-        Change change = missed.change();
+        Change change = wrong.missed();
         if (BelievedAnswers.tell(answer, story)) {
             story.add(new Step.Asked(answer.invokedNanos(), answer, null));
             return story.end(
@@ -87,7 +130,8 @@ public final class ReadStory {
                             ? new Conclusion.Unwritten(story.latestNanos(0), answer)
                             : new Conclusion.Unexplained(story.latestNanos(0), answer));
         }
-        Optional<Conclusion> repeated = RetryStory.tell(answer, blamed, missed, story);
+        Optional<Conclusion> repeated = RetryStory.tell(
+                answer, blamed, change, conclusion instanceof Conclusion.Unexplained, story);
         if (repeated.isPresent()) {
             return story.end(sinceNanos, repeated.get().atNanos(), repeated.get());
         } else if (change != null) {
@@ -101,8 +145,8 @@ public final class ReadStory {
                         && one.id() != answer.id()
                         && one.invokedNanos() < answeredNanos)
                 .toList();
-        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOther(read, missed));
-        tellExchange(missed.item());
+        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOther(read, wrong));
+        tellExchange(wrong.item());
         if (conclusion instanceof Conclusion.Unexplained odd) {
             conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer);
         }
@@ -140,17 +184,17 @@ public final class ReadStory {
     }
 
     /** Tells of another read of the verdict, and from which replicas it had its answer. */
-    private void tellOther(Operation read, MissedChange missed) {
+    private void tellOther(Operation read, WrongAnswer wrong) {
         Exchange its = Exchange.of(read, story.trace());
         List<NodeId> sources = its.heard().stream()
                 .filter(heard -> heard.version().equals(read.version()))
                 .map(Fact.Served.Heard::replica)
                 .toList();
-        Change change = missed.change();
+        Change change = wrong.missed();
         if (change != null && change.version().equals(read.version())) {
             new QuorumSets(story, change).tellHeard(read, its);
         }
-        story.add(new Step.Seen(read.returnedNanos(), read, missed.item(), sources));
+        story.add(new Step.Seen(read.returnedNanos(), read, wrong.item(), sources));
     }
 
     /** Follows the change up to the answer; returns when it was made. */
@@ -297,11 +341,15 @@ public final class ReadStory {
         }
         List<Value> siblings =
                 answer.value() instanceof Value.Siblings all ? all.values() : List.of();
-        Stream<Operation> writers = story.part.history().operations().stream()
+        List<Operation> writers = story.part.history().operations().stream()
                 .filter(one -> one.command() instanceof Command.Write write
                         && write.key().equals(key)
-                        && siblings.contains(write.value()));
-        for (Operation change : Stream.concat(blamed.stream(), writers)
+                        && siblings.contains(write.value()))
+                .toList();
+        if (writers.size() > 1) {
+            ChangesStory.tellUnread(writers.get(1), writers.get(0), story);
+        }
+        for (Operation change : Stream.concat(blamed.stream(), writers.stream())
                 .filter(one -> one.ok() && !one.isRead() && one.precedes(answer))
                 .toList()) {
             new ChangePaths(story, Change.of(change), exchange.answeredNanos()).tellMade();

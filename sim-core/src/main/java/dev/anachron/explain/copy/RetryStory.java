@@ -1,7 +1,7 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
@@ -16,6 +16,8 @@ import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,9 +31,11 @@ final class RetryStory {
 
     /** Tells them if they explain a wrong answer, and then returns the conclusion. */
     static Optional<Conclusion> tell(
-            Operation answer, List<Operation> blamed, MissedChange missed, StoryBuilder story) {
-        boolean surplus = missed.conclusion() instanceof Conclusion.Unexplained;
-        Change change = missed.change();
+            Operation answer,
+            List<Operation> blamed,
+            @Nullable Change change,
+            boolean surplus,
+            StoryBuilder story) {
         if (!surplus && (change == null || answer.version().compareTo(change.version()) <= 0)) {
             return Optional.empty();
         }

@@ -2,7 +2,7 @@ package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -14,7 +14,6 @@ import dev.anachron.trace.Events;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -55,8 +54,7 @@ record UnnotedLosses(StoryBuilder story) {
             } else if (event instanceof ProcessChanged crash
                     && crash.node().equals(node)
                     && crash.change() == ProcessChanged.Change.CRASHED
-                    && answered
-                    && isNeeded(crash)) {
+                    && answered) {
                 story.add(new Copy.Unsaved(crash.atNanos(), change, crash.node(), silent));
                 return true;
             }
@@ -73,11 +71,6 @@ record UnnotedLosses(StoryBuilder story) {
                 .reduce((one, later) -> later)
                 .flatMap(stop -> lastChange(change.command().key(), stop.node(), stop.atNanos()));
         return earlier.isPresent() && tellUnsaved(earlier.get(), change.invokedNanos());
-    }
-
-    private boolean isNeeded(ProcessChanged crash) {
-        FaultChanged strike = story.strike(crash.fault());
-        return strike == null || story.causes.needs(strike);
     }
 
     /** Tells the first objection of a node to another one's message, and the changes of an object that met there. */

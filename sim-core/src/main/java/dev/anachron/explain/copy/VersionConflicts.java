@@ -2,8 +2,8 @@ package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Change;
 import dev.anachron.check.order.WriteOrder;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.builder.StoryBuilder;

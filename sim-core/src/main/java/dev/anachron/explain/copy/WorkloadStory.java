@@ -1,11 +1,13 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
+import dev.anachron.check.Operations;
 import dev.anachron.check.txn.TransactionNumbers;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.NodeClaim;
@@ -19,11 +21,13 @@ import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The story of a broken promise of a workload, or of transactions whose nodes note no steps. It needs no facts: it tells the operations of the verdict, and what became of the
@@ -92,14 +96,14 @@ public final class WorkloadStory {
         }
     }
 
-    /** If the request led to no message that was disturbed, as with gossip on a timer, all messages to the last node count. */
+    /** Follows the messages that the first request led to, and those that carried its item to the last node. */
     private static void followMessages(Operation first, Operation last, StoryBuilder story) {
         MessageEnds ofRequest = new MessageEnds(story, last.returnedNanos());
-        MessageEnds toReader = new MessageEnds(story, last.returnedNanos());
+        Value item = Operations.addedItem(first.command());
         BitSet consequences = new BitSet();
         long sinceNanos = first.equals(last) ? 0 : first.invokedNanos();
         for (TraceEvent event : story.trace().events()) {
-            toReader.take(event);
+
             boolean follows = ofRequest.take(event) != null;
             if (event instanceof Delivered delivered && follows) {
                 consequences.set(delivered.number());
@@ -110,23 +114,19 @@ public final class WorkloadStory {
                         && sent.from().equals(first.client())
                         && request.command().equals(first.command())
                         && sent.atNanos() == first.invokedNanos();
-                if (asks || (sent.cause() >= 0 && consequences.get(sent.cause()))) {
+                if (asks
+                        || (sent.cause() >= 0 && consequences.get(sent.cause()))
+                        || (item != null
+                                && sent.to().equals(last.servedBy())
+                                && DescriptionSearch.holdsItem(sent.message(), item))) {
                     ofRequest.follow(sent);
-                }
-                if (sent.to().equals(last.servedBy())) {
-                    toReader.follow(sent);
                 }
             }
         }
-        List<Path.Messages> paths = disturbed(ofRequest);
-        (paths.isEmpty() ? disturbed(toReader) : paths).forEach(story::add);
-    }
-
-    private static List<Path.Messages> disturbed(MessageEnds messages) {
-        return messages.ends().stream()
-                .filter(messages::isNeeded)
+        ofRequest.ends().stream()
+                .filter(Path.Messages::byFault)
                 .limit(PATHS_AT_MOST)
-                .toList();
+                .forEach(story::add);
     }
 
     private static boolean isUnreached(Operation first, Operation last, StoryBuilder story) {

@@ -1,9 +1,9 @@
 package dev.anachron.explain.evidence;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.order.WriteOrder;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Copy;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
@@ -11,6 +11,9 @@ import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Follows one change through the {@link ClusterTimeline}: which nodes got it, and how each of them lost it. */
 public final class Copies implements ClusterTimeline.Observer {

@@ -3,16 +3,18 @@ package dev.anachron.explain.evidence;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** A node has an entry if its log has it, or if its state has executed it, also through a snapshot. */
 public final class EntryPresence implements Copies.Presence {
@@ -90,7 +92,8 @@ public final class EntryPresence implements Copies.Presence {
         } else if (noted.fact() instanceof Fact.Apply apply
                 && apply.entry().position() == entry.position()) {
             if (is(apply.entry(), apply.content())
-                    || (apply.command() != null && apply.command().equals(change.command()))) {
+                    || (apply.content().equals(content)
+                            && new Contents(apply.content()).client().isPresent())) {
                 executed.add(node);
                 applied = applied == null ? noted : applied;
             } else if (inPlace == null && made() != null) {

@@ -26,7 +26,7 @@ public final class Reasons {
         Tally once = Tally.once(reason.atNanos(), reason.node(), reason.party());
         return reason.kind() == Reason.Kind.REFUSES
                 ? new Path.Refused(once, type, reason.why(), true)
-                : new Path.Waited(once, reason.why(), List.of());
+                : new Path.Waited(once, reason.why());
     }
 
     public void add(Reason reason, String type) {
@@ -37,11 +37,7 @@ public final class Reasons {
 
     /** The most frequent first. Each node's refusals of a type have its commonest reason, and nodes that share it are named together. */
     public List<Path.Refused> refusals() {
-        return sum(refusals);
-    }
 
-    /** As {@link #refusals}. */
-    public static List<Path.Refused> sum(List<Path.Refused> refusals) {
         List<Path.Refused> byReason = Tally.sum(
                 refusals, one -> List.of(one.by(), one.type(), one.why()), Path.Refused::plus);
         List<Path.Refused> byNode =

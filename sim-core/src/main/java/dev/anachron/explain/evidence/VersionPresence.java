@@ -3,15 +3,18 @@ package dev.anachron.explain.evidence;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.order.WriteOrder;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Copy;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** In a store without a leader, a node has a change if one of its versions includes it or overwrote it. */
 public final class VersionPresence implements Copies.Presence {

@@ -2,224 +2,167 @@ package dev.anachron.explain.outage;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.Stretch;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.coordination.SessionSteps;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
-import dev.anachron.trace.FaultType;
-import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.CriticalPaths;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.TimerFired;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/** The story of an answer that did not come. Its steps are the stretches of the outage, each with its obstacles. */
-public final class OutageStory {
+/** The story of an answer that came late or never. It tells the longest stretches in which nothing changed. */
+public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
+    private static final int STRETCHES_AT_MOST = 3;
 
-    /** What took less than one such part of an outage is left out. */
-    static final int FEW = 20;
+    /** A story ends when its stretches cover this share of the outage. */
+    private static final double COVERED = 0.8;
 
-    private static final int STRETCHES_AT_MOST = 4;
-    private static final int LEADERS_AT_MOST = 2;
-
-    private final StoryBuilder story;
-    private final NodeId client;
-    private final Interval time;
-    private final RequestPaths paths;
-    private final Load load;
-    private final Timeouts timeouts;
-
-    OutageStory(StoryBuilder story, NodeId client, Interval time) {
-        this.story = story;
-        this.client = client;
-        this.time = time;
-        this.paths = new RequestPaths(story.trace(), client, time);
-        this.load = new Load(story.timeline(), time.fromNanos(), time.toNanos());
-        this.timeouts = new Timeouts(story.timeline(), time);
-    }
-
-    /** The steps and the conclusion. */
-    List<Claim> tell() {
-        OutageClaim.Outage outage = conclusion();
-        if (outage.stretches().stream()
-                .flatMap(Stretch::claims)
-                .anyMatch(one -> one instanceof Path.Leaderless
-                        || one instanceof OutageClaim.TimedOut
-                        || one instanceof OutageClaim.Sides)) {
-            StoryBuilder.last(
-                            story.timeline().leaderships().stream()
-                                    .filter(led -> led.fromNanos() >= time.fromNanos()
-                                            && led.fromNanos() <= time.toNanos())
-                                    .toList(),
-                            LEADERS_AT_MOST)
-                    .forEach(led -> story.state(led.began()));
-        }
-        SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
-                .forEach(story::add);
-        outage.stretches().forEach(story::add);
-        addCrashesByDisks();
-        // The sentence of a stretch has its obstacles, but not their numbers.
-        outage.byLength().stream()
-                .limit(1)
-                .flatMap(longest -> longest.obstacles().stream().skip(1))
-                .filter(one -> one instanceof Path.Repeated
-                        || one instanceof Path.Queue
-                        || one instanceof Path.More)
-                .forEach(story::add);
-        List<Claim> claims = new ArrayList<>(story.end(time.fromNanos(), time.toNanos(), null));
-        claims.add(outage);
-        return claims;
-    }
-
-    /** The sentences of a disk fault do not say that it stopped its node. */
-    private void addCrashesByDisks() {
-        for (Span<ProcessChanged> stop : story.timeline().stops()) {
-            ProcessChanged crash = stop.began();
-            FaultChanged strike = story.strike(crash.fault());
-            if ((strike == null || strike.description().type() == FaultType.DISK)
-                    && Obstacles.isNeeded(stop, story)
-                    && 4 * stop.overlapNanos(time.fromNanos(), time.toNanos()) > time.nanos()) {
-                story.add(new Step.Processes(
-                        crash.atNanos(), crash.change(), List.of(crash.node()), crash.fault()));
-            }
-        }
-    }
-
-    /** Reads the trace, and once more if parts of the outage turn out to be alike. */
-    OutageClaim.Outage conclusion() {
-        List<Interval> parts = new Stretches(story, client, time).find();
-        List<Stretch> stretches = stretches(parts, true);
-        List<Interval> joined = longest(joined(stretches));
-        stretches = parts.containsAll(joined)
-                ? stretches.stream()
-                        .filter(one ->
-                                joined.contains(new Interval(one.atNanos(), one.untilNanos())))
-                        .toList()
-                : stretches(joined, false);
-        long healedNanos = story.strikes(time.fromNanos(), time.toNanos()).stream()
-                .mapToLong(Span::toNanos)
-                .max()
-                .orElse(SimTime.NEVER);
+    public List<Claim> tell() {
         List<Operation> answered = story.part.history().operations().stream()
                 .filter(one -> one.ok()
                         && one.client().equals(client)
                         && one.returnedNanos() >= time.toNanos())
                 .toList();
-        return new OutageClaim.Outage(
-                time.toNanos(),
+        Optional<Operation> slow = answered.stream()
+                .filter(one -> one.invokedNanos() == time.fromNanos()
+                        && one.returnedNanos() == time.toNanos())
+                .findFirst();
+        List<Stretch> stretches = stretches();
+        stretches.forEach(stretch -> stretch.claims().stream()
+                .sorted(Comparator.comparing(one -> one instanceof RollCall))
+                .forEach(story::add));
+        slow.flatMap(one -> timeSpent(one, story.part)).ifPresent(story::add);
+        tellElections();
+        SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
+                .forEach(story::add);
+        story.tellDriftingClocks();
+        return story.end(
                 time.fromNanos(),
-                client,
-                shard(),
-                answered.stream()
-                        .filter(one -> one.invokedNanos() == time.fromNanos()
-                                && one.returnedNanos() == time.toNanos())
-                        .findFirst()
-                        .orElse(null),
-                stretches.stream()
-                        .filter(one -> one.claims().findAny().isPresent())
-                        .toList(),
-                healedNanos >= time.fromNanos() && healedNanos <= time.toNanos()
-                        ? healedNanos
-                        : SimTime.NEVER,
-                answered.stream().mapToLong(Operation::returnedNanos).min().orElse(SimTime.NEVER));
+                time.toNanos(),
+                new OutageClaim.Outage(
+                        time.toNanos(),
+                        time.fromNanos(),
+                        client,
+                        shard(),
+                        slow.orElse(null),
+                        stretches,
+                        answered.isEmpty()));
     }
 
-    private List<Stretch> stretches(List<Interval> parts, boolean first) {
-        List<Traffic> traffic =
-                parts.stream().map(part -> new Traffic(story, part)).toList();
-        for (TraceEvent event : story.trace().events()) {
-            if (load.isOver(event)
-                    && traffic.stream().allMatch(one -> one.messages.isOver(event))) {
-                break;
-            } else if (first) {
-                load.take(event);
-                paths.take(event);
-                timeouts.take(event);
-            }
-            for (Traffic one : traffic) {
-                Sent handled = one.take(event);
-                if (handled != null
-                        && paths.isTooLate(handled, one.time.fromNanos(), event.atNanos())) {
-                    one.messages.count(
-                            handled, Path.End.GIVEN_UP, TraceEvent.NO_FAULT, event.atNanos());
-                }
-            }
-        }
-        paths.end();
-        return traffic.stream()
-                .map(one -> new StretchStory(
-                                new StretchWaits(story, client, one.time, paths, load),
-                                one,
-                                timeouts)
-                        .tell())
-                .toList();
-    }
-
-    private List<Interval> joined(List<Stretch> stretches) {
-        List<Interval> parts = new ArrayList<>();
-        for (int i = 0; i < stretches.size(); i++) {
-            Stretch one = stretches.get(i);
-            boolean goesOn = i > 0 && goesOn(stretches.get(i - 1), one);
-            parts.add(new Interval(
-                    goesOn ? parts.remove(parts.size() - 1).fromNanos() : one.atNanos(),
-                    one.untilNanos()));
-        }
-        return parts;
-    }
-
-    /** A message that was lost or held keeps its receiver waiting after the fault, too. */
-    private boolean goesOn(Stretch before, Stretch next) {
-        boolean sameWait = gists(before.waits()).equals(gists(next.waits()));
-        if (FEW * (next.atNanos() - before.untilNanos()) > time.nanos()) {
-            return false;
-        } else if (next.obstacles().isEmpty()) {
-            return next.nanos() > before.nanos()
-                    && (sameWait || next.waits().stream().allMatch(Path.Silent.class::isInstance));
-        }
-        return sameWait
-                && gists(before.obstacles()).stream()
-                        .findFirst()
-                        .equals(gists(next.obstacles()).stream().findFirst());
-    }
-
-    /** What claims of the same kind have in common, at whatever time. */
-    public static List<Object> gists(List<? extends Claim> claims) {
-        return claims.stream().map(OutageStory::gist).toList();
-    }
-
-    private static Object gist(Claim claim) {
-        if (claim instanceof Path.Waited waited) {
-            return waited.to().equals(waited.by())
-                    ? waited.what()
-                    : List.of(waited.by(), waited.what());
-        } else if (claim instanceof Path.Stopped stopped) {
-            return List.of(stopped.down(), stopped.paused());
-        } else if (claim instanceof OutageClaim.Sides sides) {
-            return sides.far();
-        }
-        return claim instanceof Path.Messages some ? some.end() : claim.getClass();
-    }
-
-    /** An outage of many short parts, as under a flapping link, is told as one. */
-    private List<Interval> longest(List<Interval> parts) {
-        List<Interval> longest = parts.stream()
-                .sorted(Comparator.comparingLong(part -> -part.nanos()))
+    /** The longest first; one that says the same as another is left out. */
+    public List<Stretch> stretches() {
+        ClusterTimeline timeline = story.timeline();
+        long[] cuts = Stream.of(timeline.faults(), timeline.stops(), timeline.leaderships())
+                .flatMap(List::stream)
+                .flatMapToLong(span -> LongStream.of(span.fromNanos(), span.toNanos()))
+                .filter(nanos -> nanos > time.fromNanos() && nanos < time.toNanos())
+                .sorted()
+                .distinct()
+                .toArray();
+        List<Interval> longest = IntStream.rangeClosed(0, cuts.length)
+                .mapToObj(i -> new Interval(
+                        i == 0 ? time.fromNanos() : cuts[i - 1],
+                        i == cuts.length ? time.toNanos() : cuts[i]))
+                .sorted(Comparator.comparingLong(one -> -one.nanos()))
                 .limit(STRETCHES_AT_MOST)
-                .sorted(Comparator.comparingLong(Interval::fromNanos))
                 .toList();
-        return 2 * longest.stream().mapToLong(Interval::nanos).sum() > time.nanos()
-                ? longest
-                : List.of(time);
+        Map<List<Object>, Stretch> told = new LinkedHashMap<>();
+        long toldNanos = 0;
+        for (int i = 0; i < longest.size() && toldNanos < COVERED * time.nanos(); i++) {
+            Stretch stretch = new StretchStory(story, client, longest.get(i)).tell();
+            toldNanos += stretch.time().nanos();
+            stretch.claims().stream()
+                    .findFirst()
+                    .ifPresent(first -> told.putIfAbsent(gist(first), stretch));
+        }
+        return List.copyOf(told.values());
+    }
+
+    /** What a claim says, without parties and times. */
+    public static List<Object> gist(Claim claim) {
+        return claim instanceof RollCall call
+                ? List.of(
+                        call.what(),
+                        call.peers().stream()
+                                .map(Peer::fate)
+                                .sorted()
+                                .distinct()
+                                .toList())
+                : List.of(claim.getClass());
+    }
+
+    /** The critical path of an operation that succeeded. */
+    public static Optional<Claim> timeSpent(Operation operation, Dossier run) {
+        List<Claim> found = new ArrayList<>();
+        CriticalPaths.of(
+                run.trace(),
+                run.timeline(),
+                Collections.singletonMap(operation.id(), operation.invokedNanos()),
+                (id, parts) -> found.add(
+                        new OutageClaim.TimeSpent(operation.returnedNanos(), operation, parts)));
+        return found.stream().filter(one -> operation.latencyNanos() > 0).findFirst();
+    }
+
+    private void tellElections() {
+        List<RoleSpan> bids = story.timeline().roles().stream()
+                .filter(one -> one.role().stands() && time.contains(one.fromNanos()))
+                .toList();
+        List<NodeId> nodes =
+                bids.stream().map(RoleSpan::node).distinct().sorted().toList();
+        if (bids.stream().map(RoleSpan::epoch).distinct().count() > 2) {
+            story.add(new OutageClaim.Candidacies(
+                    bids.get(0).fromNanos(),
+                    time.toNanos(),
+                    nodes,
+                    bids.stream()
+                            .map(one -> List.of(one.node(), one.epoch()))
+                            .distinct()
+                            .count()));
+            Reasons refusals = new Reasons();
+            Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
+                    .filter(one -> nodes.contains(one.party()) && !one.party().equals(one.node()))
+                    .forEach(one -> refusals.add(one, ""));
+            refusals.refusals().stream()
+                    .limit(1)
+                    .filter(one -> one.count() > 1)
+                    .forEach(story::add);
+        } else if (!bids.isEmpty()) {
+            List<Input> inputs = story.inputsBefore(bids.get(0).began());
+            // A timer that sets itself again is a period, and no time-out.
+            if (inputs.size() > 1
+                    && inputs.get(0) instanceof TimerFired fired
+                    && inputs.get(1) instanceof Delivered setter) {
+                story.add(new OutageClaim.TimedOut(
+                        fired.atNanos(), fired.node(), fired.atNanos() - setter.atNanos()));
+            }
+        }
+        StoryBuilder.last(
+                        story.timeline().leaderships().stream()
+                                .filter(led -> time.contains(led.fromNanos()))
+                                .toList(),
+                        2)
+                .forEach(led -> story.state(led.began()));
     }
 
     /** A story of transactions covers all shards, of which only one may have been silent. */

@@ -2,326 +2,255 @@ package dev.anachron.explain.outage;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.RollCall.Fate;
+import dev.anachron.explain.RollCall.Peer;
+import dev.anachron.explain.Tally;
 import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.trace.FaultType;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.CriticalPaths.Kind;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Joins the waits of one stretch with the obstacles of the parties that waited. What others met is left out. */
-final class StretchStory {
+/** The claims about one stretch of an outage. They follow the client's longest operation in it. */
+record StretchStory(StoryBuilder story, NodeId client, Interval time) {
 
-    private static final int FAULTS_AT_MOST = 3;
-
-    private final StoryBuilder story;
-    private final NodeId client;
-    private final Interval time;
-    private final List<NodeId> nodes;
-    private final StretchWaits finder;
-    private final Obstacles found;
-    private final Timeouts timeouts;
-
-    private final List<Path> waits = new ArrayList<>();
-    private final List<Claim> obstacles = new ArrayList<>();
-
-    /** The nodes at which the requests were stuck. */
-    private final Set<NodeId> waiting = new TreeSet<>();
-
-    /** Nodes that are an obstacle themselves, so that their messages and refusals add nothing. */
-    private final List<NodeId> absent = new ArrayList<>();
-
-    StretchStory(StretchWaits finder, Traffic traffic, Timeouts timeouts) {
-        this.story = finder.story();
-        this.client = finder.client();
-        this.time = traffic.time;
-        this.nodes = WaitStories.nodes(story.part);
-        this.finder = finder;
-        this.found = new Obstacles(story, traffic);
-        this.timeouts = timeouts;
-    }
-
-    OutageClaim.Stretch tell() {
-        addNodes();
-        waits.addAll(finder.find(absent));
-        waits.forEach(
-                wait -> waiting.addAll(wait instanceof Path.Repeated some ? some.by() : List.of()));
-        addMessages();
-        found.drift(nodes).ifPresent(obstacles::add);
-        if (!lacksMajority()) {
-            addTimeouts();
-            addRefusal();
-            addHeartbeats();
-        }
-        addObstacleBeyond();
-        if (obstacles.stream().anyMatch(Path.Refused.class::isInstance)) {
-            obstacles.removeIf(Path.NeverStood.class::isInstance);
-        }
-        if (waits.isEmpty()) {
-            addRequestsToAbsent();
-        }
-        if (waits.isEmpty()
-                && obstacles.stream()
-                        .allMatch(one ->
-                                one instanceof Path.Messages some && some.end() == Path.End.LOST)) {
-            finder.silence().ifPresent(waits::add);
-        }
-        return new OutageClaim.Stretch(
-                time.fromNanos(),
-                time.toNanos(),
-                List.copyOf(waits),
-                List.copyOf(obstacles),
-                time.toNanos() == finder.paths().outage.toNanos()
-                        && finder.paths().gaveUpAt(time.toNanos()));
-    }
-
-    private void addNodes() {
-        found.stopped(nodes).ifPresent(stopped -> {
-            obstacles.add(stopped);
-            absent.addAll(stopped.down());
-            absent.addAll(stopped.paused());
-        });
-        List<Path> load = finder.load()
-                .claims(time, nodes.stream().filter(this::mayBeSlow).toList());
-        obstacles.addAll(load);
-        Stream.concat(
-                        found.mute(nodes, false).stream(),
-                        found.mute(nodes, true).filter(mute -> load.isEmpty()).stream())
-                .forEach(mute -> {
-                    obstacles.add(mute);
-                    absent.addAll(mute.nodes());
-                });
-    }
-
-    /** If no node waits, those that are down matter only to a client that asks them. */
-    private void addRequestsToAbsent() {
-        if (absent.size() < nodes.size()) {
-            finder.asked(absent).ifPresent(waits::add);
-        }
-        if (waits.isEmpty()
-                && 2 * absent.size() < nodes.size()
-                && 2 * time.nanos() < finder.paths().outage.nanos()) {
-            obstacles.removeIf(Path.Stopped.class::isInstance);
-        }
-    }
-
-    /** Why the majority on the other side of a partition had no leader of its own. */
-    private void addObstacleBeyond() {
-        new Claims(obstacles)
-                .first(OutageClaim.Sides.class)
-                .filter(sides -> sides.client() == null
-                        && sides.isMajority(sides.far())
-                        && story.timeline().leaderships().stream()
-                                .noneMatch(led -> sides.far().contains(led.node())
-                                        && led.overlapNanos(time.fromNanos(), time.toNanos()) > 0))
-                .flatMap(sides -> Stream.<Path>concat(
-                                found
-                                        .messages(
-                                                some -> sides.isBeyond(some) && some.fault() != null
-                                                        ? 0
-                                                        : -1)
-                                        .stream(),
-                                finder.paths().refusals(time, sides.far()).stream())
-                        .filter(one -> finder.recurs(one) && !obstacles.contains(one))
-                        .findFirst())
-                .ifPresent(obstacles::add);
-    }
-
-    /** A node that only needless faults slowed down is a bystander. */
-    private boolean mayBeSlow(NodeId node) {
-        List<FaultChanged> faults = story.timeline().faults().stream()
-                .filter(strike -> strike.overlapNanos(time.fromNanos(), time.toNanos()) > 0)
-                .map(Span::began)
-                .filter(strike -> List.of(FaultType.DISK, FaultType.SLOWNESS)
-                                .contains(strike.description().type())
-                        && strike.description().parties().contains(node))
+    Stretch tell() {
+        List<Claim> claims = new ArrayList<>();
+        story.part.history().operations().stream()
+                .filter(one -> one.client().equals(client)
+                        && time.overlapNanos(one.invokedNanos(), one.returnedNanos()) > 0)
+                .max(Comparator.comparingLong(
+                        one -> time.overlapNanos(one.invokedNanos(), one.returnedNanos())))
+                .ifPresent(one -> claims.addAll(ofOperation(one)));
+        List<NodeId> leaders = story.timeline().leaderships().stream()
+                .filter(led -> led.contains(time.fromNanos()))
+                .map(RoleSpan::node)
                 .toList();
-        return faults.isEmpty() || faults.stream().anyMatch(story.causes::needs);
-    }
-
-    private void addMessages() {
-        PartitionSides partition = new PartitionSides(story, found.traffic(), client);
-        Optional<OutageClaim.Sides> sides = partition
-                .find(waiting)
-                .or(() -> Optional.of(finder.waitingLeaders())
-                        .filter(some -> !some.isEmpty())
-                        .flatMap(partition::find));
-        List<NodeId> asked = finder.paths().asked(time);
-        List<Path.Messages> all = found.messages(some -> rank(some, asked));
-        boolean explained =
-                !obstacles.isEmpty() || all.stream().anyMatch(some -> some.fault() != null);
-        sides.ifPresent(obstacles::add);
-        all.stream()
-                .filter(some -> some.end() == Path.End.GIVEN_UP
-                        ? finder.recurs(some)
-                        : some.fault() != null || some.end() == Path.End.QUEUE_FULL || !explained)
-                .limit(FAULTS_AT_MOST)
-                .forEach(obstacles::add);
-    }
-
-    /** The nearer messages are to the wait, the better they explain it. */
-    private long rank(Path.Messages some, List<NodeId> asked) {
-        NodeId from = some.by().get(0);
-        NodeId to = some.to().get(0);
-        // The wait ended without a message that took longer than all of it.
-        if (absent.contains(to)
-                || (some.end() == Path.End.LATE
-                        && some.tookNanos() > finder.paths().outage.nanos()
-                        && !story.causes.known())) {
-            return -1;
-        } else if (from.equals(client) || to.equals(client)) {
-            if (some.end() == Path.End.LATE && isRedirectedToWaitingLeader()) {
-                return 5;
-            }
-            return waits.stream()
-                            .anyMatch(one ->
-                                    one instanceof Path.Waited || one instanceof Path.Refused)
-                    ? 3
-                    : 0;
-        } else if (!Stream.of(from, to)
-                .allMatch(party -> nodes.contains(party) || asked.contains(party))) {
-            return -1;
-        } else if (waiting.contains(from) || waiting.contains(to)) {
-            return waiting.contains(from) == waits.stream().anyMatch(Path.Waited.class::isInstance)
-                    ? 1
-                    : 2;
+        Claims told = new Claims(claims);
+        if ((leaders.isEmpty() || told.all(RollCall.class).noneMatch(RollCall::tooFew))
+                && told.all(OutageClaim.TimeSpent.class)
+                        .allMatch(spent -> spent.parts().get(0).kind() == Kind.TIMER)) {
+            claims.addAll(ofCluster(leaders));
         }
-        return asked.contains(from) || asked.contains(to)
-                ? 4
-                : some.fault() != null && (story.causes.known() || obstacles.isEmpty()) ? 5 : -1;
+        List<Peer> peers =
+                told.all(RollCall.class).flatMap(call -> call.peers().stream()).toList();
+        stopped(story, Tally.union(story.nodes(), List.of(client)), time)
+                .filter(some -> !peers.stream()
+                        .filter(peer -> peer.fate() == Fate.DOWN || peer.fate() == Fate.PAUSED)
+                        .map(Peer::node)
+                        .toList()
+                        .containsAll(Tally.union(some.down(), some.paused())))
+                .ifPresent(claims::add);
+        leaders.stream()
+                .filter(leader -> peers.stream().anyMatch(peer -> isAtFault(leader, peer)))
+                .flatMap(leader -> heartbeats(leader).stream())
+                .forEach(claims::add);
+        peers.stream()
+                .flatMap(peer -> Stream.ofNullable(peer.delay()))
+                .filter(part -> part.kind() == Kind.QUEUE || part.kind() == Kind.DISK_QUEUE)
+                .limit(1)
+                .map(part -> queue(part.parties().get(0)))
+                .filter(queue -> queue.outdated() > 1)
+                .forEach(claims::add);
+        claims.sort(Comparator.comparing(
+                        (Claim one) -> !(one instanceof RollCall call && call.tooFew()))
+                .thenComparing(StretchStory::isRoutine));
+        return new Stretch(time, List.copyOf(claims));
     }
 
-    /** Then the requests did arrive, and what the leader lacked says more. */
-    private boolean isRedirectedToWaitingLeader() {
-        return waits.stream().anyMatch(Path.PutOff.class::isInstance)
-                && !finder.waitingLeaders().isEmpty();
+    /** Whether a claim says only that the wait went on. */
+    private static boolean isRoutine(Claim claim) {
+        return claim instanceof Copy.GaveUp
+                || claim instanceof Path.Leaderless
+                || (claim instanceof RollCall call && !call.hasObstacle());
     }
 
-    private boolean lacksMajority() {
-        return obstacles.stream()
-                .anyMatch(one -> (one instanceof Path.Stopped stopped && stopped.noMajority())
-                        || (one instanceof OutageClaim.Sides sides
-                                && !sides.isMajority(sides.near())));
-    }
-
-    /** Time-outs are a cause if they are too short for what is slow, if one of them took most of the time, or if nothing else is. */
-    private void addTimeouts() {
-        boolean slow = obstacles.stream()
-                .anyMatch(one -> one instanceof Path.SlowWork
-                        || (one instanceof Path.Messages some && some.end() == Path.End.LATE));
-        boolean led = !finder.leaders().isEmpty();
-        boolean replaced = story.timeline().leaderships().stream()
-                .anyMatch(next -> next.fromNanos() > time.fromNanos()
-                        && next.fromNanos() < time.toNanos() + time.nanos() / 2);
-        timeouts.claim(
-                        time,
-                        nodes.stream().filter(node -> !absent.contains(node)).toList())
-                .filter(some -> 2 * some.shortestNanos() > time.nanos()
-                        ? !led || replaced
-                        : !led
-                                && some.count() > 2
-                                && (slow
-                                        || (obstacles.isEmpty()
-                                                && (some.answerNanos() > 0
-                                                        || waits.stream()
-                                                                        .filter(
-                                                                                Path.Waited.class
-                                                                                        ::isInstance)
-                                                                        .count()
-                                                                < 2))))
-                .ifPresent(obstacles::add);
-        if (obstacles.stream()
-                .anyMatch(one ->
-                        one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP)) {
-            timeouts.claim(time, List.of(client))
-                    .filter(some -> some.count() > 1)
-                    .ifPresent(obstacles::add);
+    private List<Claim> ofOperation(Operation operation) {
+        Interval own =
+                new Interval(operation.invokedNanos(), operation.returnedNanos()).within(time);
+        List<Claim> claims = new ArrayList<>();
+        if (operation.ok() && own.nanos() == operation.latencyNanos()) {
+            OutageStory.timeSpent(operation, story.part).ifPresent(claims::add);
         }
-        boolean idle = waits.size() == 1
-                && waits.get(0) instanceof Path.Leaderless
-                && obstacles.stream().noneMatch(OutageClaim.TimedOut.class::isInstance);
-        if (idle
-                && absent.size() < nodes.size()
+        RollCall asked = asked(own);
+        if (!asked.hasObstacle() && own.fromNanos() > operation.invokedNanos()) {
+            asked = asked(new Interval(operation.invokedNanos(), own.toNanos()));
+        }
+        // A node that has sent its answer, or has not got to the request yet, waits for nothing.
+        List<NodeId> done = asked.peers().stream()
+                .filter(peer -> peer.fate() == Fate.ANSWER_LOST
+                        || (peer.delay() != null && peer.delay().kind() == Kind.DISK))
+                .map(Peer::node)
+                .toList();
+        Set<NodeId> waiting = new TreeSet<>(List.of(client));
+        Reasons.between(story.trace(), operation.invokedNanos(), own.toNanos()).stream()
+                .filter(one -> one.kind() == Reason.Kind.WAITS && one.party().equals(client))
+                .forEach(one -> waiting.add(one.node()));
+        List<RollCall> waits = new NodeWaits(story)
+                .longest(
+                        operation.invokedNanos(),
+                        own,
+                        one -> !done.contains(one.node())
+                                && (one.party().equals(client)
+                                        || (waiting.contains(one.party())
+                                                && !one.party().equals(one.node()))));
+        if (asked.peers().stream()
+                .anyMatch(peer -> peer.fate() != Fate.ANSWERED
+                        && peer.fate() != Fate.RECEIVED
+                        && (peer.fate() != Fate.SILENT || waits.isEmpty()))) {
+            claims.add(asked);
+        }
+        claims.addAll(waits);
+        if (operation.outcome() == Outcome.INFO && operation.returnedNanos() <= time.toNanos()) {
+            claims.add(new Copy.GaveUp(operation.returnedNanos(), operation));
+        }
+        return claims;
+    }
+
+    private RollCall asked(Interval part) {
+        return new RollCall(
+                part.fromNanos(),
+                part.toNanos(),
+                client,
+                "",
+                new RollCalls(story, client, part, sent -> true).peers(),
+                false);
+    }
+
+    /** What nodes waited for on their own account, and whom the leaders could not reach. */
+    private List<Claim> ofCluster(List<NodeId> leaders) {
+        List<Claim> claims = new ArrayList<>();
+        if (leaders.isEmpty()
                 && story.timeline().roles().stream()
-                        .noneMatch(one -> (one.role().stands() || one.leads())
-                                && one.overlapNanos(time.fromNanos(), time.toNanos()) > 0)) {
-            obstacles.add(new Path.NeverStood(time.fromNanos(), time.toNanos()));
+                        .anyMatch(one -> one.leads()
+                                || (one.role().stands()
+                                        && one.role().kind() != RoleKind.PROPOSER))) {
+            claims.add(new Path.Leaderless(time.fromNanos(), time.toNanos()));
         }
+        leaders.stream()
+                .filter(leader -> leaders.size() == 1)
+                .map(leader -> RollCalls.ofLeader(story, leader, time, story.nodes()))
+                .filter(call -> call.peers().stream().anyMatch(peer -> peer.fault() != null))
+                .forEach(claims::add);
+        if (leaders.isEmpty() || claims.isEmpty()) {
+            claims.addAll(new NodeWaits(story)
+                    .longest(
+                            time.fromNanos(),
+                            time,
+                            one -> one.party().equals(one.node())
+                                    && story.nodes().contains(one.node())));
+        }
+        return claims;
     }
 
-    /** Only a refusal of a party that waited counts, and not one that follows from an answer that came too late. */
-    private void addRefusal() {
-        boolean waited = waits.stream().anyMatch(Path.Waited.class::isInstance);
-        boolean leaderless = waits.stream().anyMatch(Path.Leaderless.class::isInstance);
-        if ((!waited && !leaderless)
-                || obstacles.stream()
-                        .anyMatch(one -> one instanceof OutageClaim.Mute
-                                || (one instanceof OutageClaim.TimedOut late
-                                        && late.answerNanos() > 0))) {
-            return;
-        }
-        Collection<NodeId> refused = !waited ? List.of(client) : leaderless ? nodes : waiting;
-        finder.paths().refusals(time, refused).stream()
-                .filter(one -> finder.recurs(one)
-                        || (leaderless
-                                && waited
-                                && 4 * (one.atNanos() - time.fromNanos()) < time.nanos()
-                                && timeouts.claim(time, nodes)
-                                                .map(OutageClaim.TimedOut::count)
-                                                .orElse(0L)
-                                        <= 3))
-                .limit(leaderless && !absent.isEmpty() ? 2 : 1)
-                .forEach(obstacles::add);
-        if (!leaderless) {
-            // How the waits ended, or why the client did not get past a node that does not lead.
-            boolean bypassed =
-                    finder.leaders().stream().noneMatch(led -> waiting.contains(led.node()));
-            finder.paths().refusals(time, List.of(client)).stream()
-                    .filter(one ->
-                            finder.recurs(one) && (bypassed || waiting.containsAll(one.by())))
-                    .limit(1)
-                    .filter(one -> !obstacles.contains(one))
-                    .forEach(obstacles::add);
-        }
+    /** Those of these parties that did not run at the end of a time. */
+    static Optional<Path.Stopped> stopped(StoryBuilder story, List<NodeId> parties, Interval time) {
+        List<ProcessChanged> stops = parties.stream()
+                .flatMap(party ->
+                        Stream.ofNullable(story.timeline().stop(party, time.toNanos() - 1)))
+                .map(Span::began)
+                .toList();
+        Function<ProcessChanged.Change, List<NodeId>> nodes = change -> stops.stream()
+                .filter(one -> one.change() == change)
+                .map(ProcessChanged::node)
+                .toList();
+        return stops.stream()
+                .map(ProcessChanged::atNanos)
+                .max(Long::compare)
+                .map(sinceNanos -> new Path.Stopped(
+                        Math.max(sinceNanos, time.fromNanos()),
+                        time.toNanos(),
+                        nodes.apply(ProcessChanged.Change.CRASHED),
+                        nodes.apply(ProcessChanged.Change.PAUSED)));
     }
 
-    /** It needs saying only if the trouble is with the leader, so that another one would have helped. */
-    private void addHeartbeats() {
-        for (RoleSpan led : finder.leaders()) {
-            List<NodeId> leader = List.of(led.node());
-            boolean troubled = obstacles.stream()
-                    .anyMatch(one ->
-                            (one instanceof Path.SlowWork work && work.node().equals(led.node()))
-                                    || (one instanceof OutageClaim.Mute mute
-                                            && mute.nodes().equals(leader))
-                                    || (one instanceof Path.Messages some
-                                            && singlesOut(some.fault(), led.node())
-                                            && some.to().equals(leader)));
-            if (troubled
-                    && time.nanos() >= SimTime.SECOND / 2
-                    && led.overlapNanos(time.fromNanos(), time.toNanos()) == time.nanos()) {
-                found.heartbeats(led.node()).ifPresent(obstacles::add);
+    /** Whether the trouble is with the leader, so that a reader wonders why it was not replaced. */
+    private static boolean isAtFault(NodeId leader, Peer peer) {
+        return peer.fate() == Fate.ANSWER_LOST
+                ? peer.message().from().equals(leader)
+                : peer.delay() != null
+                        && peer.delay().kind() == Kind.DISK
+                        && peer.delay().parties().contains(leader);
+    }
+
+    private Optional<Claim> heartbeats(NodeId leader) {
+        Map<NodeId, Integer> heard = new TreeMap<>();
+        story.trace()
+                .of(Delivered.class)
+                .takeWhile(one -> one.atNanos() < time.toNanos())
+                .filter(one -> one.atNanos() > time.fromNanos() && one.from().equals(leader))
+                .forEach(one -> heard.merge(one.to(), 1, Integer::sum));
+        List<RoleSpan> bids = story.timeline().roles().stream()
+                .filter(one -> one.role().stands())
+                .toList();
+        List<NodeId> followers = story.nodes().stream()
+                .filter(node -> heard.getOrDefault(node, 0) > 1 && !node.equals(leader))
+                .toList();
+        return followers.isEmpty()
+                        || bids.isEmpty()
+                        || bids.stream()
+                                .anyMatch(one ->
+                                        one.overlapNanos(time.fromNanos(), time.toNanos()) > 0)
+                ? Optional.empty()
+                : Optional.of(new OutageClaim.HeartbeatsWentOn(
+                        time.fromNanos(), time.toNanos(), leader, followers));
+    }
+
+    /** Work on requests that clients have already repeated keeps an overload going. */
+    private Path.Queue queue(NodeId node) {
+        Map<NodeId, Request> latest = new TreeMap<>();
+        long longestNanos = 0;
+        long taken = 0;
+        long outdated = 0;
+        for (TraceEvent event : story.trace().events()) {
+            if (event instanceof Sent sent
+                    && sent.message() instanceof Request request
+                    && request.client().equals(sent.from())) {
+                latest.put(sent.from(), request);
+            } else if (event instanceof Delivered got
+                    && got.to().equals(node)
+                    && got.atNanos() >= time.fromNanos()
+                    && got.atNanos() <= time.toNanos()) {
+                longestNanos = Math.max(longestNanos, got.atNanos() - got.arrivedNanos());
+                if (got.message() instanceof Request request) {
+                    Request last = latest.getOrDefault(request.client(), request);
+                    taken++;
+                    outdated += last.serial() > request.serial()
+                                    || (last.serial() == request.serial()
+                                            && last.attempt() > request.attempt())
+                            ? 1
+                            : 0;
+                }
             }
         }
-    }
-
-    /** A fault on all links would hit the next leader, too. */
-    private boolean singlesOut(@Nullable FaultChanged fault, NodeId leader) {
-        return fault != null
-                && (fault.description().type() == FaultType.PARTITION
-                        || (fault.description().parties().contains(leader)
-                                && !fault.description().parties().containsAll(nodes)));
+        return new Path.Queue(
+                time.fromNanos(), time.toNanos(), node, longestNanos, taken, outdated);
     }
 }

@@ -1,77 +1,162 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.check.Checkers;
+import dev.anachron.base.Command;
+import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violations;
 import dev.anachron.check.coordination.Wakings;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.explain.Causes;
+import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.Step;
-import dev.anachron.explain.builder.NeededFaults;
+import dev.anachron.explain.builder.FactStory;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.coordination.LockStory;
 import dev.anachron.explain.coordination.SessionSteps;
-import dev.anachron.explain.outage.WaitStories;
+import dev.anachron.explain.coordination.SessionStory;
+import dev.anachron.explain.coordination.WatchStory;
+import dev.anachron.explain.copy.ChangesStory;
+import dev.anachron.explain.copy.DivergenceStory;
+import dev.anachron.explain.copy.EmptyReadStory;
+import dev.anachron.explain.copy.ForeignMarkers;
+import dev.anachron.explain.copy.LateWriteStory;
+import dev.anachron.explain.copy.LossStory;
+import dev.anachron.explain.copy.ReadStory;
+import dev.anachron.explain.copy.ReturnedItemStory;
+import dev.anachron.explain.copy.WorkloadStory;
+import dev.anachron.explain.outage.ElectionStory;
+import dev.anachron.explain.outage.OutageStory;
 import dev.anachron.explain.transaction.TransactionStories;
+import dev.anachron.explain.transaction.TransactionStory;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * Finds the story of a broken promise. The evidence of its verdict is the subject. What happened is followed back along its
- * causes; what did not happen is followed forward, a request by {@code RequestPaths} and a change by {@code ChangePaths}.
- * The last claim is the cause that runs without some faults have confirmed.
+ * Finds the story of a violation, from one trace alone. What happened is followed back along its causes; what did not happen is
+ * followed forward, a request by {@code RollCalls} and a change by {@code ChangePaths}.
  */
 public final class Explanation {
 
     private Explanation() {}
 
-    /**
-     * The claims of the story in the order of time, with the conclusions at the end; empty if there is nothing to tell.
-     *
-     * @param subject the name of the checker, or of the measure whose limit is broken
-     */
-    public static List<Claim> of(String subject, Verdict verdict, Dossier run, Causes found) {
-        if (verdict.status() != Status.INVALID) {
-            return List.of();
-        }
-        Causes causes =
-                Waits.isAbout(subject) ? WaitStories.ofToldWaits(subject, run, found) : found;
-        List<Claim> claims = new ArrayList<>(TransactionStories.of(subject, verdict, run, causes));
-        if (claims.isEmpty() && Waits.isAbout(subject)) {
-            claims.addAll(WaitStories.ofWaits(subject, run, causes));
-        }
+    /** The claims of the story in the order of time, with the conclusions at the end; empty if there is nothing to tell. */
+    public static List<Claim> of(Verdict verdict, Dossier run) {
+        Violation violation = Violations.of(verdict, run);
+        List<Claim> claims = new ArrayList<>(TransactionStories.of(violation, run));
         if (claims.isEmpty()) {
-            claims.addAll(EvidenceStories.of(subject, verdict, run, causes));
+            claims.addAll(
+                    of(violation, run, new StoryBuilder(Violations.part(violation, verdict, run))));
         }
-        if (claims.isEmpty() && !run.trace().events().isEmpty()) {
-            claims.addAll(LimitStories.of(subject, run, causes));
-        }
-        if (!claims.isEmpty()) {
-            NeededFaults.cause(
-                            claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(),
-                            run,
-                            causes)
-                    .ifPresent(claims::add);
-            boolean isTold = claims.stream()
-                    .anyMatch(claim -> claim instanceof OutageClaim.Outage
-                            || claim instanceof Conclusion.Returned);
-            LargestBreach.of(verdict, run)
-                    .filter(remark ->
-                            !isTold && !LargestBreach.isAboutNeedlessFault(remark, claims, causes))
-                    .ifPresent(claims::add);
-        }
-        new Claims(claims)
-                .first(OutageClaim.Outage.class)
-                .filter(told -> Waits.isAbout(subject))
-                .ifPresent(
-                        told -> claims.addAll(WaitStories.afterFault(subject, told, run, causes)));
+        LargestBreach.of(verdict, violation, run)
+                .filter(remark -> !claims.isEmpty())
+                .ifPresent(claims::add);
         return List.copyOf(claims);
+    }
+
+    private static List<Claim> of(Violation violation, Dossier run, StoryBuilder story) {
+        if (violation instanceof Violation.WrongAnswer wrong) {
+            ForeignMarkers.of(wrong.answer(), run).ifPresent(story::add);
+            return ReadStory.of(wrong, story);
+        } else if (violation instanceof Violation.LostWrite lost) {
+            return lost.write().command() instanceof Command.Transaction
+                    ? TransactionStory.of(List.of(lost.write()), story)
+                    : LossStory.of(Change.of(lost.write()), story);
+        } else if (violation instanceof Violation.LostEntry lost) {
+            return LossStory.of(new Change(lost.entry(), null, null), story);
+        } else if (violation instanceof Violation.Divergence reads) {
+            return DivergenceStory.of(reads.one(), reads.other(), story);
+        } else if (violation instanceof Violation.ReturnedItem back) {
+            return ReturnedItemStory.of(back.removal(), back.read(), story);
+        } else if (violation instanceof Violation.LateWrite late) {
+            return LateWriteStory.of(late.write(), late.missed(), late.found(), story);
+        } else if (violation instanceof Violation.Conflict conflict) {
+            return ofConflict(conflict, run, story);
+        } else if (violation instanceof Violation.BrokenInvariant broken) {
+            return isAboutSessions(broken, run)
+                    ? SessionStory.of(broken.facts(), story)
+                    : ofFacts(broken.facts(), story);
+        } else if (violation instanceof Violation.BrokenStep broken) {
+            return FactStory.of(broken, story);
+        } else if (run.trace().events().isEmpty()) {
+            return List.of();
+        } else if (violation instanceof Violation.Outage outage) {
+            return new OutageStory(story, outage.client(), outage.time()).tell();
+        } else if (violation instanceof Violation.Elections elections) {
+            return new ElectionStory(story, elections.time()).tell();
+        }
+        return switch ((Violation.Plain) violation) {
+            case STORM -> StormStory.of(story);
+            case EXCEPTION ->
+                ExceptionStory.of(run.trace().aftermath().exceptions().get(0), story);
+            case WAKE_UPS -> WatchStory.ofHerd(story);
+            case MESSAGES -> ofTraffic(run.trace());
+            case LAG -> LagStory.of(story);
+            case NONE, CONTRADICTION, ABORTS, MISSING_MONEY -> List.of();
+        };
+    }
+
+    private static List<Claim> ofConflict(
+            Violation.Conflict conflict, Dossier run, StoryBuilder story) {
+        List<Operation> all = conflict.operations();
+        Operation last = all.get(all.size() - 1);
+        return switch (conflict.kind()) {
+            case CYCLE, WRONG_TOTAL, OVERDRAFT -> TransactionStory.of(all, story);
+            case CHANGES ->
+                or(
+                        all.stream().allMatch(one -> one.command().locks())
+                                ? of(new MutualExclusion().judge(run), run)
+                                : List.of(),
+                        () -> ChangesStory.of(all, story));
+            case DOUBLE_CLAIM ->
+                or(
+                        ChangesStory.ofDoubleClaim(all, story),
+                        () -> of(Violations.among(all, run), run, story));
+            case EMPTY_READS -> EmptyReadStory.of(all, story);
+            case UNLOCKED_WRITE -> LockStory.of(last, story);
+            case REFUSED_WRITE -> LockStory.ofRefused(last, story);
+            case OLD_COPY -> WatchStory.ofCopy(last, story);
+            case WORKLOAD -> WorkloadStory.of(all, story);
+        };
+    }
+
+    private static List<Claim> ofFacts(List<Noted> facts, StoryBuilder story) {
+        Noted first = facts.get(0);
+        Noted last = facts.get(facts.size() - 1);
+        return first.fact() instanceof Fact.Event
+                ? ClockStory.of(first, last, story)
+                : or(
+                        first.fact() instanceof Fact.Lease
+                                ? LockStory.ofTwoHolds(first, last, story)
+                                : GeneralsStory.of(facts, story),
+                        () -> FactStory.of(facts, story));
+    }
+
+    private static List<Claim> or(List<Claim> special, Supplier<List<Claim>> general) {
+        return special.isEmpty() ? general.get() : special;
+    }
+
+    private static List<Claim> ofTraffic(Trace trace) {
+        Map<String, Long> byType = new TreeMap<>();
+        trace.of(Sent.class).forEach(sent -> byType.merge(sent.message().type(), 1L, Long::sum));
+        return byType.entrySet().stream()
+                .max(Comparator.comparingLong(Map.Entry::getValue))
+                .<Claim>map(most -> new NodeClaim.Traffic(
+                        trace.endNanos(), trace.events().sent(), most.getKey(), most.getValue()))
+                .stream()
+                .toList();
     }
 
     /** The first steps of the clients of a coordination service, whether or not a promise broke. */
@@ -92,11 +177,14 @@ public final class Explanation {
                 .toList();
     }
 
-    /** Whether the story of a promise consists of such steps. */
-    public static boolean isAboutSessions(String subject, Dossier run) {
-        return (subject.equals("mutual-exclusion")
-                        || Checkers.COORDINATION.stream()
-                                .anyMatch(checker -> checker.name().equals(subject)))
+    /** Whether the story of a violation consists of such steps. */
+    public static boolean isAboutSessions(Violation violation, Dossier run) {
+        return violation instanceof Violation.BrokenInvariant broken
+                && broken.facts().stream()
+                        .map(Noted::fact)
+                        .anyMatch(fact -> fact instanceof Fact.Lease
+                                || fact instanceof Fact.Informed
+                                || fact instanceof Fact.SessionEnds)
                 && Wakings.possible(run);
     }
 }

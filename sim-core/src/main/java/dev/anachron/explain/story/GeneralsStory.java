@@ -13,6 +13,9 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The story of wrong decisions by oral messages: who altered the order, and what each lieutenant had heard. */
 final class GeneralsStory {
@@ -60,16 +62,22 @@ final class GeneralsStory {
         long endNanos = decisions.get(decisions.size() - 1).atNanos();
         story.add(passed(sent.get(0).atNanos(), List.of(commander), null));
         tellTraitors(endNanos);
+        long traitors = story.told()
+                .all(GeneralsClaim.Passed.class)
+                .filter(one ->
+                        !one.isLoyal() && story.trace().aftermath().liars().contains(one.general()))
+                .count();
+        if (3 * traitors >= story.nodes().size()) {
+            story.add(
+                    new GeneralsClaim.Traitors(endNanos, traitors, story.nodes().size()));
+        }
         for (Noted decision : decisions) {
             story.add(
                     decision.node().equals(commander)
                             ? new Step.Stated(decision.atNanos(), decision)
                             : decided(decision));
         }
-        return Stream.concat(
-                        story.end(sent.get(0).atNanos(), endNanos, null).stream(),
-                        Stream.of(FactStory.conclusion(decisions)))
-                .toList();
+        return story.end(sent.get(0).atNanos(), endNanos, FactStory.conclusion(decisions));
     }
 
     /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */

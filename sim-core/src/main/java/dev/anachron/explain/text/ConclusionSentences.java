@@ -2,7 +2,6 @@ package dev.anachron.explain.text;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
-import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -12,32 +11,22 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The sentences with which stories end. */
 record ConclusionSentences(Notation say) {
     String of(Conclusion conclusion) {
         if (conclusion instanceof Claim.OfOperation one) {
             return ofOperation(conclusion, one.operation());
-        } else if (conclusion instanceof Conclusion.Cause cause) {
-            return cause(cause);
+
         } else if (conclusion instanceof Conclusion.Lost lost) {
             return lost(lost);
         } else if (conclusion instanceof Conclusion.Stormed stormed) {
             return stormed(stormed);
-
-        } else if (conclusion instanceof Conclusion.Broken broken) {
-            return "So " + broken(broken.facts()) + ".";
         }
-        Conclusion.LostDuring most = (Conclusion.LostDuring) conclusion;
-        return most.strike().description().sentence() + " " + most.count() + " of the "
-                + most.total() + " lost writes were acknowledged between then and its end at "
-                + SimTime.moment(most.endNanos()) + ".";
+        return broken(((Conclusion.Broken) conclusion).facts()) + ".";
     }
 
     private static String stormed(Conclusion.Stormed stormed) {
@@ -52,60 +41,20 @@ record ConclusionSentences(Notation say) {
                         : "The storm lasted to the end of the run.");
     }
 
-    private String cause(Conclusion.Cause cause) {
-        List<List<String>> ways = cause.ways().stream()
-                .map(way -> Stream.concat(
-                                way.faults().stream().map(strike -> named(strike, cause)),
-                                way.clocks().stream()
-                                        .map(node -> "the wrong clock of " + say.name(node)))
-                        .toList())
-                .toList();
-        if (ways.isEmpty()) {
-            return "Which faults this needs is not known; `anachron blame` finds out.";
-        } else if (ways.get(0).isEmpty()) {
-            return "It happens without any fault, too.";
-        } else if (ways.size() > 1) {
-            return "Each of these is enough for it: "
-                    + ways.stream()
-                            .map(way -> String.join(" with ", way))
-                            .collect(Collectors.joining("; "))
-                    + ".";
-        }
-        List<String> way = ways.get(0);
-        String all = Enumerations.all(way);
-        if (!cause.complete()) {
-            return Notation.capitalised(all) + (way.size() == 1 ? " is" : " together are")
-                    + " enough for it; other faults may be, too.";
-        }
-        return way.size() == 1
-                ? "The cause is " + all + ": without it, this does not happen."
-                : "The causes are " + all + ": if one of them is left out, this does not happen.";
-    }
-
-    /** Faults of one type and moment are told apart by their labels. */
-    private static String named(FaultChanged strike, Conclusion.Cause cause) {
-        String name = Notation.faultAt(strike);
-        boolean ambiguous = cause.ways().stream()
-                .flatMap(way -> way.faults().stream())
-                .anyMatch(other ->
-                        !other.equals(strike) && Notation.faultAt(other).equals(name));
-        return ambiguous ? name + " (" + strike.description().label() + ")" : name;
-    }
-
     /** A sum does not show which of its additions is missing. */
-    static boolean isOneOfSum(Conclusion.Lost lost) {
+    private static boolean isOneOfSum(Conclusion.Lost lost) {
         return lost.remaining() != null && lost.change().command() instanceof Command.Add;
     }
 
     private String lost(Conclusion.Lost lost) {
         Operation write = lost.change().operation();
         if (write == null) {
-            return "So a leader lacked " + say.entry(lost.change().version())
+            return "a leader lacked " + say.entry(lost.change().version())
                     + ", which had been committed.";
         }
         Value remaining = lost.remaining();
         if (isOneOfSum(lost) && remaining != null) {
-            return "So at least one acknowledged addition was lost: in the end the store has "
+            return "at least one acknowledged addition was lost: in the end the store has "
                     + Notation.value(write.command().key(), remaining) + ".";
         }
         String end;
@@ -126,7 +75,7 @@ record ConclusionSentences(Notation say) {
                     ? "in the end the deleted value is there again"
                     : "in the end no node has it";
         }
-        return "So " + write.command().text() + " was lost: " + say.name(write.client())
+        return write.command().text() + " was lost: " + say.name(write.client())
                 + " had been told that it had been done, but " + end + ".";
     }
 
@@ -135,7 +84,7 @@ record ConclusionSentences(Notation say) {
         String key = operation.command().key();
         boolean found = !operation.value().equals(Value.NIL);
         if (conclusion instanceof Conclusion.Stale stale) {
-            return "So " + client + " got "
+            return client + " got "
                     + (operation.isRead()
                             ? "an old answer: "
                             : "an answer that ignored an earlier change: ")
@@ -144,33 +93,40 @@ record ConclusionSentences(Notation say) {
                     + SimTime.length(operation.invokedNanos() - stale.sinceNanos())
                     + " before the " + (operation.isRead() ? "read" : "operation") + " began.";
         } else if (conclusion instanceof Conclusion.WentBack back) {
-            return "So " + client + wentBack(back, operation, back.before()) + ".";
+            return client + wentBack(back, operation, back.before()) + ".";
         } else if (conclusion instanceof Conclusion.TookEffectLate late) {
-            return "So " + operation.command().text() + " appeared after " + client
+            return operation.command().text() + " appeared after " + client
                     + " had given up, and after " + say.name(late.missed().client())
                     + " had not found it.";
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
-            return "So the replicas still disagreed about " + key
+            return "the replicas still disagreed about " + key
                     + ", in reads that began at least " + SimTime.length(diverged.quietNanos())
                     + " after its last change.";
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
-            return "So one request took effect " + Notation.times(again.count()) + ".";
+            return say.own(operation) + " took effect " + Notation.times(again.count()) + ".";
         } else if (conclusion instanceof Conclusion.BothTook both) {
-            return "So both took " + key + ": " + checkedThenWrote(both) + ".";
-        } else if (conclusion instanceof Conclusion.Apart) {
-            return "So each was answered by a node that did not have the other.";
+            return say.names(List.of(both.other().client(), operation.client())) + " both took "
+                    + key + ": " + "checking and writing were two steps, and "
+                    + say.name(both.look().client()) + " looked before "
+                    + say.name(both.other().client()) + "'s write was done.";
+        } else if (conclusion instanceof Conclusion.Apart apart) {
+            return say.own(apart.other()) + " and " + say.own(operation)
+                    + " were each answered by a node that did not have the other.";
+        } else if (conclusion instanceof Conclusion.ShortSum sum) {
+            return client + " read " + Notation.answer(operation, null) + ", although additions of "
+                    + sum.least() + " in all had been acknowledged.";
         } else if (conclusion instanceof Conclusion.Altered) {
-            return "So " + client + " was told " + Notation.answer(operation, null)
+            return client + " was told " + Notation.answer(operation, null)
                     + " by an altered message.";
         } else if (conclusion instanceof Conclusion.Unwritten) {
-            return "So " + client + " was told " + Notation.answer(operation, null)
+            return client + " was told " + Notation.answer(operation, null)
                     + ", which no client had ever written.";
         } else if (conclusion instanceof Conclusion.Unexplained) {
             if (operation.value() instanceof Value.Siblings siblings) {
-                return "So " + client + " got " + siblings.values().size() + " values of " + key
+                return client + " got " + siblings.values().size() + " values of " + key
                         + ", where a single copy would have one.";
             }
-            return "So " + client + " was told "
+            return client + " was told "
                     + (!operation.isRead()
                             ? operation.command().text() + " → " + Value.brief(operation.value())
                             : found
@@ -178,14 +134,14 @@ record ConclusionSentences(Notation say) {
                                     : "that " + key + " had no value")
                     + ", which does not fit the other answers.";
         } else if (conclusion instanceof Conclusion.Empty empty) {
-            return "So " + client + " found no " + key + ": "
+            return client + " found no " + key + ": "
                     + say.name(empty.deletion().client()) + " had deleted it."
                     + (empty.count() == 1
                             ? ""
                             : " " + Digits.grouped(empty.count()) + " reads found nothing until "
                                     + SimTime.moment(empty.untilNanos()) + ".");
         } else if (conclusion instanceof Conclusion.Returned returned) {
-            return "So " + returned.item().text() + " came back: "
+            return returned.item().text() + " came back: "
                     + say.name(returned.removal().client())
                     + " had removed it, and no client added it again.";
         } else if (conclusion instanceof Conclusion.SharedLock shared) {
@@ -198,15 +154,10 @@ record ConclusionSentences(Notation say) {
         Conclusion.Stalest stalest = (Conclusion.Stalest) conclusion;
         return "The oldest answer of " + stalest.count() + " stale reads: " + client + " got "
                 + (found
-                        ? Notation.answer(operation, null) + ", which had been overwritten "
+                        ? Notation.answer(operation, null)
+                                + ", without a change that had been done "
                         : "no value of " + key + ", which had been written ")
                 + SimTime.length(stalest.staleNanos()) + " before.";
-    }
-
-    String checkedThenWrote(Conclusion.BothTook both) {
-        return "checking and writing were two steps, and "
-                + say.name(both.look().client()) + " looked before "
-                + say.name(both.other().client()) + "'s write was done";
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {
@@ -232,11 +183,11 @@ record ConclusionSentences(Notation say) {
         NodeId successor = shared.successor();
         FencedWrites.LostUpdate update = shared.update();
         String two = successor == null
-                ? "So an older write came after a newer one"
+                ? "an older write came after a newer one"
                 : shared.both()
-                        ? "So " + client + " and " + say.name(successor)
+                        ? client + " and " + say.name(successor)
                                 + " both wrote as holders of one lock"
-                        : "So " + client + " wrote while " + say.name(successor) + " held the lock";
+                        : client + " wrote while " + say.name(successor) + " held the lock";
         return two
                 + (update == null
                         ? "."
@@ -250,11 +201,14 @@ record ConclusionSentences(Notation say) {
         Fact last = noted.fact();
         boolean several = facts.size() > 1;
         if (last instanceof Fact.Role role) {
-            return Roles.reign(role) + " had two leaders";
+            return Roles.reign(role) + " had two leaders, "
+                    + say.names(facts.stream().map(Noted::node).distinct().toList());
         } else if (last instanceof Fact.Chosen) {
-            return several ? "one instance has two values" : "this decision breaks the promise";
+            return several
+                    ? "one instance has two values"
+                    : "the decision of " + say.name(noted.node()) + " breaks the promise";
         } else if (last instanceof Fact.Apply) {
-            return "its state is no longer what the log says";
+            return "the state of " + say.name(noted.node()) + " is no longer what the log says";
         } else if (last instanceof Fact.Lease lease) {
             return "two clients "
                     + (lease.lock().equals(Command.Acquire.ELECTION)

@@ -44,19 +44,18 @@ import java.util.stream.Stream;
 record ConsensusSentences(Notation say) {
     String of(ConsensusClaim claim) {
         if (claim instanceof Disagreed two) {
-            return "So " + disagreed(two) + ".";
+            return disagreed(two) + ".";
         } else if (claim instanceof RuleBroken broken) {
             return broken.step().isEmpty()
-                    ? "That breaks the rule " + broken.rule().text() + ". "
+                    ? "a node broke the rule " + broken.rule().text() + ". "
                             + broken.rule().sentence()
-                    : "So " + broken.step() + ". That breaks the rule "
-                            + broken.rule().text() + ".";
+                    : broken.step() + ". That breaks the rule " + broken.rule().text() + ".";
         }
         return clause(claim) + ".";
     }
 
     /** A step, beginning with a node's name. */
-    String clause(ConsensusClaim claim) {
+    private String clause(ConsensusClaim claim) {
         if (claim instanceof Reported report) {
             return message(report.reply()) + (report.listed() ? " told " : " did not tell ")
                     + say.name(report.reply().to()) + " that "
@@ -131,13 +130,13 @@ record ConsensusSentences(Notation say) {
         return Optional.ofNullable(words);
     }
 
-    String members(Members known) {
+    private String members(Members known) {
         return " took " + say.names(known.members())
                 + (known.members().size() == 1 ? " for the only member" : " for the members");
     }
 
     /** Only the reply on which a node decided is known to have counted. */
-    String miscounted(Miscounted wrong) {
+    private String miscounted(Miscounted wrong) {
         return (wrong.decided() ? " counted " : " got ")
                 + message(wrong.reply())
                 + switch (wrong.flaw()) {
@@ -164,7 +163,12 @@ record ConsensusSentences(Notation say) {
         } else if (claim instanceof Removed removed) {
             return " removed " + entry(removed.entry()) + removal(removed);
         } else if (claim instanceof Kept kept) {
-            return " kept its old " + say.entry(kept.entry().entry()) + keeping(kept);
+            return " kept its old " + say.entry(kept.entry().entry()) + ", which "
+                    + say.name(kept.message().from()) + " did not have, and "
+                    + (kept.noted().fact() instanceof Fact.Append
+                            ? "appended behind it"
+                            : "committed it")
+                    + " on " + message(kept.message());
         } else if (claim instanceof Misplaced wrong) {
             return " appended " + value(noted) + " at index "
                     + Contents.entry(noted).entry().position() + ", although "
@@ -187,7 +191,7 @@ record ConsensusSentences(Notation say) {
                 + " as " + say.entry(restored.first()) + ", but it executed that request again";
     }
 
-    static String forgetting(Forgot forgot) {
+    private static String forgetting(Forgot forgot) {
         FaultChanged fault = forgot.fault();
         String at = " at " + SimTime.moment(forgot.crashNanos());
         if (!forgot.saved()) {
@@ -200,7 +204,7 @@ record ConsensusSentences(Notation say) {
                 + (fault == null ? "" : " (" + fault.description().label() + ")");
     }
 
-    String removal(Removed removed) {
+    private String removal(Removed removed) {
         if (removed.compacted()) {
             return " from its log when it took a snapshot that did not include that entry";
         }
@@ -209,14 +213,6 @@ record ConsensusSentences(Notation say) {
                         ? ", although that message was of an earlier " + say.era()
                         : ", although " + say.name(removed.message().from())
                                 + " had that entry, too");
-    }
-
-    String keeping(Kept kept) {
-        return ", which " + say.name(kept.message().from()) + " did not have, and "
-                + (kept.noted().fact() instanceof Fact.Append
-                        ? "appended behind it"
-                        : "committed it")
-                + " on " + message(kept.message());
     }
 
     private String quorum(Quorum quorum) {
@@ -234,7 +230,7 @@ record ConsensusSentences(Notation say) {
                                 + " had accepted it" + where);
     }
 
-    String disagreed(Disagreed two) {
+    private String disagreed(Disagreed two) {
         Fact.Append one = Contents.entry(two.first());
         Fact.Append other = Contents.entry(two.second());
         String who = say.names(
@@ -253,17 +249,17 @@ record ConsensusSentences(Notation say) {
                         : values);
     }
 
-    String candidate(Noted vote) {
+    private String candidate(Noted vote) {
         return NodeFacts.candidate(vote).equals(vote.node())
                 ? "itself"
                 : say.name(NodeFacts.candidate(vote));
     }
 
-    String message(Delivered message) {
+    private String message(Delivered message) {
         return say.name(message.from()) + "'s " + message.message().type();
     }
 
-    String era(long epoch) {
+    private String era(long epoch) {
         return say.era() + " " + epoch;
     }
 
@@ -272,13 +268,13 @@ record ConsensusSentences(Notation say) {
         return nodes < 2 ? "" : " (" + how + share(count, nodes) + ")";
     }
 
-    static String share(Committed commit) {
+    private static String share(Committed commit) {
         return commit.members().isEmpty()
                 ? share(commit.holders().size(), commit.nodes())
                 : commit.holdingMembers() + " of " + Counts.of(commit.members().size(), "member");
     }
 
-    static String share(int count, int nodes) {
+    private static String share(int count, int nodes) {
         return count + " of " + Counts.of(nodes, "node");
     }
 
@@ -290,14 +286,14 @@ record ConsensusSentences(Notation say) {
         return say.entry(entry.entry()) + " with " + value(entry.content());
     }
 
-    String value(Noted noted) {
+    private String value(Noted noted) {
         return noted.fact() instanceof Fact.Snapshot snapshot
                 ? "a snapshot up to index " + snapshot.last().position()
                 : value(Contents.entry(noted).content());
     }
 
     /** {@code c1's write x=1}; other contents in quotation marks. */
-    String value(Described content) {
+    private String value(Described content) {
         Contents parts = new Contents(content);
         return parts.command()
                 .map(command -> parts.client()

@@ -21,11 +21,11 @@ record CoordinationSentences(Notation say) {
                     + ", and freed the lock that " + say.name(lease.client()) + " had with token "
                     + lease.token() + ".";
         } else if (claim instanceof CoordinationClaim.Forgotten forgotten) {
-            return "So after its restart " + say.name(forgotten.again().node())
+            return "after its restart " + say.name(forgotten.again().node())
                     + " gave the lock away, although " + holder(forgotten.given())
                     + "'s hold had not ended.";
         } else if (claim instanceof CoordinationClaim.EndedEarly early) {
-            return "So the session ended too early: " + tooEarly(early) + ".";
+            return "the session ended too early: " + tooEarly(early) + ".";
         } else if (claim instanceof CoordinationClaim.Unlisted unlisted) {
             return say.name(unlisted.client())
                     + " did not list the nodes again to see whether its own was the lowest.";
@@ -33,28 +33,33 @@ record CoordinationSentences(Notation say) {
             return say.name(connected.client()) + " connected to " + say.name(connected.server())
                     + ", and said that it had seen entry " + connected.seen() + ".";
         } else if (claim instanceof CoordinationClaim.SecondNode second) {
-            return secondNode(second) + ".";
+            return say.name(second.client()) + " created a second node in /" + second.parent()
+                    + " while its first one stayed in the queue.";
         } else if (claim instanceof CoordinationClaim.NotDeleted left) {
-            return notDeleted(left) + ". The node was still there at "
+            return say.name(left.operation().client())
+                    + " regarded the lock as released although its node stayed in the queue"
+                    + ". The node was still there at "
                     + SimTime.moment(left.untilNanos()) + ".";
         } else if (claim instanceof CoordinationClaim.SilentOwner silent) {
-            return silentOwner(silent) + ".";
+            return say.name(silent.client()) + " stayed first in the queue /" + silent.parent()
+                    + " until its session time-out of " + SimTime.length(silent.timeoutNanos())
+                    + " had passed.";
         } else if (claim instanceof CoordinationClaim.Fetched fetched) {
             Fact.Informed answer = (Fact.Informed) fetched.answer().fact();
             return say.name(fetched.answer().node()) + " got " + answer.path() + " = "
                     + Value.brief(Objects.requireNonNull(answer.seen())) + " from the service, "
                     + (fetched.watch() ? "and set a watch." : "without setting a watch.");
         } else if (claim instanceof CoordinationClaim.OldCopy old) {
-            return "So " + used(old) + ": " + why(old) + ".";
+            return used(old) + ": " + why(old) + ".";
         }
-        return "So " + herd((CoordinationClaim.Herd) claim) + ".";
+        return herd((CoordinationClaim.Herd) claim) + ".";
     }
 
-    String holder(Noted lease) {
+    private String holder(Noted lease) {
         return say.name(((Fact.Lease) lease.fact()).client());
     }
 
-    String tooEarly(CoordinationClaim.EndedEarly early) {
+    private String tooEarly(CoordinationClaim.EndedEarly early) {
         Fact.SessionEnds end = (Fact.SessionEnds) early.end().fact();
         String time = SimTime.length(early.atNanos() - early.sinceNanos());
         return say.name(early.end().node()) + " counted the whole time-out of "
@@ -65,24 +70,14 @@ record CoordinationSentences(Notation say) {
                                 + " before");
     }
 
-    String secondNode(CoordinationClaim.SecondNode second) {
-        return say.name(second.client()) + " created a second node in /" + second.parent()
-                + " while its first one stayed in the queue";
-    }
-
-    String notDeleted(CoordinationClaim.NotDeleted left) {
-        return say.name(left.operation().client())
-                + " regarded the lock as released although its node stayed in the queue";
-    }
-
-    String used(CoordinationClaim.OldCopy old) {
+    private String used(CoordinationClaim.OldCopy old) {
         Operation read = old.operation();
         return say.name(read.client()) + " still used " + Notation.answer(read, null) + ", "
                 + SimTime.length(read.invokedNanos() - old.write().returnedNanos()) + " after "
                 + say.own(old.write()) + " was acknowledged";
     }
 
-    String why(CoordinationClaim.OldCopy old) {
+    private String why(CoordinationClaim.OldCopy old) {
         return say.name(old.operation().client())
                 + switch (old.why()) {
                     case NOT_READ_YET ->
@@ -95,16 +90,10 @@ record CoordinationSentences(Notation say) {
                 };
     }
 
-    String herd(CoordinationClaim.Herd herd) {
+    private String herd(CoordinationClaim.Herd herd) {
         return "one change woke " + Counts.of(herd.most(), "client")
                 + (herd.total() == herd.most()
                         ? ""
                         : ", and there were " + herd.total() + " wake-ups in all");
-    }
-
-    String silentOwner(CoordinationClaim.SilentOwner silent) {
-        return say.name(silent.client()) + " stayed first in the queue /" + silent.parent()
-                + " until its session time-out of " + SimTime.length(silent.timeoutNanos())
-                + " had passed";
     }
 }

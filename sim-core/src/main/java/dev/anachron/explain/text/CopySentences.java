@@ -4,8 +4,8 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
 import dev.anachron.check.invariant.Roles;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Stamp;
 import dev.anachron.spi.Fact;
@@ -49,14 +49,17 @@ record CopySentences(Notation say) {
                     + " had saved nothing to its disk"
                     + (unsaved.silent() ? " and sent nothing to another node." : ".");
         } else if (copy instanceof Copy.Rule rule) {
-            return rule(rule) + ".";
+            return say.name(rule.reason().node()) + " " + rule.reason().why() + ".";
         } else if (copy instanceof Copy.Unflushed lost) {
             return say.names(lost.nodes()) + " had not yet flushed " + say.own(lost.change())
-                    + " to disk.";
+                    + " to disk when the power failed.";
         } else if (copy instanceof Copy.Decided decided) {
-            return Notation.capitalised(decision(decided)) + ".";
+            return Notation.capitalised("when " + say.name(decided.reason().node()) + " heard from "
+                            + say.name(decided.reason().party()) + ", "
+                            + decided.reason().why())
+                    + ".";
         } else if (copy instanceof Copy.ElectedWithout without) {
-            return "The log of " + say.name(without.node())
+            return say.name(without.node()) + " took over with a log that"
                     + (without.last().equals(Version.NONE)
                             ? " was empty."
                             : " ended at " + without.last() + ", without "
@@ -146,14 +149,5 @@ record CopySentences(Notation say) {
                 + " had reached it at " + SimTime.moment(led.message().atNanos()) + ", after "
                 + say.name(led.later().node()) + " had begun to lead "
                 + Roles.reign((Fact.Role) led.later().fact()) + ".";
-    }
-
-    String decision(Copy.Decided decided) {
-        return "when " + say.name(decided.reason().node()) + " heard from "
-                + say.name(decided.reason().party()) + ", " + decided.reason().why();
-    }
-
-    String rule(Copy.Rule rule) {
-        return say.name(rule.reason().node()) + " " + rule.reason().why();
     }
 }

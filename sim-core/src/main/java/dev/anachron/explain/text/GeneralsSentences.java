@@ -20,6 +20,10 @@ import java.util.stream.Collectors;
 /** The sentences for orders and the decisions that follow from them. */
 record GeneralsSentences(Notation say) {
     String of(GeneralsClaim claim) {
+        if (claim instanceof GeneralsClaim.Traitors some) {
+            return some.count() + " of the " + some.generals()
+                    + " generals altered or withheld orders. Oral messages work only if fewer than a third do so.";
+        }
         return claim instanceof GeneralsClaim.Passed passed
                 ? passed(passed)
                 : decided((GeneralsClaim.Decided) claim);
@@ -46,12 +50,21 @@ record GeneralsSentences(Notation say) {
                         " from ",
                         decided.silent())
                 + (decided.deeper() ? "; and their reports about each other." : ".")
-                + (decided.late() == 0 ? "" : " " + Notation.capitalised(late(decided)) + ".")
+                + (decided.late() == 0
+                        ? ""
+                        : " "
+                                + Notation.capitalised((decided.late() == 1
+                                                ? "one report"
+                                                : decided.late() + " reports")
+                                        + " reached "
+                                        + say.name(decided.decision().node())
+                                        + " only after its time for waiting was over")
+                                + ".")
                 + rule(decided).map(rule -> " " + rule + ".").orElse("");
     }
 
     /** How a lieutenant decided; empty if he followed the majority, or if reports of reports counted. */
-    Optional<String> rule(GeneralsClaim.Decided decided) {
+    private Optional<String> rule(GeneralsClaim.Decided decided) {
         if (decided.deeper()
                 || decided.majority().equals(Optional.of(decided.chosen().value()))) {
             return Optional.empty();
@@ -69,14 +82,9 @@ record GeneralsSentences(Notation say) {
                                 : ""));
     }
 
-    String decision(Noted noted) {
+    private String decision(Noted noted) {
         return say.name(noted.node()) + " decided on "
                 + quoted(((Fact.Chosen) noted.fact()).value());
-    }
-
-    String late(GeneralsClaim.Decided decided) {
-        return (decided.late() == 1 ? "one report" : decided.late() + " reports") + " reached "
-                + say.name(decided.decision().node()) + " only after its time for waiting was over";
     }
 
     private <E> String byPlan(

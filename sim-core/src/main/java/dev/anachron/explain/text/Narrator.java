@@ -11,13 +11,14 @@ import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
 public final class Narrator {
@@ -36,28 +37,7 @@ public final class Narrator {
     /** One claim as a sentence. */
     public Evidence sentence(Claim claim) {
         notation.beginSentence();
-        String text;
-        if (claim instanceof Step step) {
-            text = new StepSentences(notation).of(step);
-        } else if (claim instanceof CoordinationClaim one) {
-            text = new CoordinationSentences(notation).of(one);
-        } else if (claim instanceof GeneralsClaim one) {
-            text = new GeneralsSentences(notation).of(one);
-        } else if (claim instanceof NodeClaim one) {
-            text = new NodeSentences(notation).of(one);
-        } else if (claim instanceof Copy copy) {
-            text = new CopySentences(notation).of(copy);
-        } else if (claim instanceof Path path) {
-            text = new PathSentences(notation).of(path);
-        } else if (claim instanceof ConsensusClaim one) {
-            text = new ConsensusSentences(notation).of(one);
-        } else if (claim instanceof TransactionClaim one) {
-            text = new TransactionSentences(notation).of(one);
-        } else if (claim instanceof OutageClaim one) {
-            text = new OutageSentences(notation).of(one);
-        } else {
-            text = new ConclusionSentences(notation).of((Conclusion) claim);
-        }
+        String text = (ShortAnswer.concludes(claim) ? "So " : "") + words(claim);
         Operation operation = claim instanceof Claim.OfOperation one
                 ? one.operation()
                 : claim instanceof Conclusion.Lost lost ? lost.change().operation() : null;
@@ -65,32 +45,41 @@ public final class Narrator {
                 operation == null ? -1 : operation.id(), claim.atNanos(), text, notation.named());
     }
 
-    /** Claims about stretches of time as clauses, without their times and numbers. */
-    public String clauses(List<Path> paths) {
-        return new PathSentences(notation).clauses(paths);
+    private String words(Claim claim) {
+        if (claim instanceof Step step) {
+            return new StepSentences(notation).of(step);
+        } else if (claim instanceof CoordinationClaim one) {
+            return new CoordinationSentences(notation).of(one);
+        } else if (claim instanceof GeneralsClaim one) {
+            return new GeneralsSentences(notation).of(one);
+        } else if (claim instanceof NodeClaim one) {
+            return new NodeSentences(notation).of(one);
+        } else if (claim instanceof Copy copy) {
+            return new CopySentences(notation).of(copy);
+        } else if (claim instanceof Path path) {
+            return new PathSentences(notation).of(path);
+        } else if (claim instanceof ConsensusClaim one) {
+            return new ConsensusSentences(notation).of(one);
+        } else if (claim instanceof TransactionClaim one) {
+            return new TransactionSentences(notation).of(one);
+        } else if (claim instanceof OutageClaim one) {
+            return new OutageSentences(notation).of(one) + ".";
+        }
+        return new ConclusionSentences(notation).of((Conclusion) claim);
     }
 
-    /** What happened to whom in a story, as a clause. */
+    /** Some claims as one paragraph. */
+    public String paragraph(List<? extends Claim> claims) {
+        return claims.stream().map(one -> sentence(one).text()).collect(Collectors.joining(" "));
+    }
+
+    /** What happened to whom in a story. The sentence may lack its capital letter. */
     public Optional<String> outcome(List<Claim> story) {
-        return summaries().flatMap(one -> one.outcome(story).stream()).findFirst();
+        return ShortAnswer.outcome(story).map(this::words);
     }
 
-    /** Why it happened, as a clause that can follow "because". */
-    public Optional<String> cause(List<Claim> story) {
-        return summaries().flatMap(one -> one.cause(story).stream()).findFirst();
-    }
-
-    private Stream<Summary> summaries() {
-        return Stream.of(
-                new LockSummary(notation),
-                new SessionSummary(notation),
-                new GeneralsSummary(notation),
-                new NodeSummary(notation),
-                new EmptyReadSummary(notation),
-                new TransactionSummary(notation),
-                new OutageSummary(notation),
-                new ConsensusSummary(notation),
-                new CopySummary(notation),
-                new FaultSummary(notation));
+    /** The few sentences of a story that show how it happened; empty if its outcome says all. */
+    public String reasons(List<Claim> story) {
+        return paragraph(ShortAnswer.reasons(story));
     }
 }

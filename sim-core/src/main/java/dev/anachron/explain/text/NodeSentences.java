@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 record NodeSentences(Notation say) {
     String of(NodeClaim claim) {
         if (claim instanceof NodeClaim.Misordered events) {
-            return "So " + misordered(events) + ": " + why(events) + ".";
+            return misordered(events) + ": " + why(events) + ".";
         } else if (claim instanceof NodeClaim.Loop loop) {
             return Notation.capitalised(loop(loop)) + ".";
         } else if (claim instanceof NodeClaim.Threw threw) {
@@ -30,16 +30,25 @@ record NodeSentences(Notation say) {
         } else if (claim instanceof NodeClaim.Refusal refusal) {
             return refusal(refusal) + ".";
         } else if (claim instanceof NodeClaim.Unreached unreached) {
-            return unreached(unreached) + ".";
+            return server(unreached.operation()) + " had heard from no other node since "
+                    + say.own(unreached.earlier()) + " went to " + server(unreached.earlier())
+                    + ".";
+        } else if (claim instanceof NodeClaim.Unread unread) {
+            return say.name(unread.operation().client()) + " sent "
+                    + unread.operation().command().text() + " without having read "
+                    + say.own(unread.other()) + ".";
         } else if (claim instanceof NodeClaim.SameId same) {
-            return "So " + sameId(same) + ".";
+            return "the id " + Value.brief(same.operation().value()) + " was given twice.";
         } else if (claim instanceof NodeClaim.Lagging lagging) {
-            return "So " + lagging(lagging) + ".";
+            return say.name(lagging.node()) + " had still not applied entry " + lagging.entry()
+                    + " when the run ended, "
+                    + SimTime.length(lagging.atNanos() - lagging.sinceNanos())
+                    + " after another node had.";
         }
         return traffic((NodeClaim.Traffic) claim) + ".";
     }
 
-    String misordered(NodeClaim.Misordered events) {
+    private String misordered(NodeClaim.Misordered events) {
         String first = say.name(events.first().node());
         String second = say.name(events.second().node());
         LogicalTime one = ClockStory.event(events.first()).time();
@@ -56,7 +65,7 @@ record NodeSentences(Notation say) {
         };
     }
 
-    String why(NodeClaim.Misordered events) {
+    private String why(NodeClaim.Misordered events) {
         String node = say.name(events.second().node());
         Fact.Event second = ClockStory.event(events.second());
         return switch (events.relation()) {
@@ -77,7 +86,7 @@ record NodeSentences(Notation say) {
         };
     }
 
-    String loop(NodeClaim.Loop loop) {
+    private String loop(NodeClaim.Loop loop) {
         List<Input> inputs = loop.inputs();
         return inputs.subList(0, inputs.size() - 1).stream()
                         .map(this::input)
@@ -94,32 +103,17 @@ record NodeSentences(Notation say) {
                 + " at " + say.name(input.process());
     }
 
-    String refusal(NodeClaim.Refusal refusal) {
+    private String refusal(NodeClaim.Refusal refusal) {
         Reason reason = refusal.reason();
         return say.name(reason.node()) + " refused " + say.name(reason.party()) + " ("
                 + reason.why() + ")";
     }
 
-    String unreached(NodeClaim.Unreached unreached) {
-        return server(unreached.operation()) + " had heard from no other node since "
-                + say.own(unreached.earlier()) + " went to " + server(unreached.earlier());
-    }
-
-    String sameId(NodeClaim.SameId same) {
-        return "the id " + Value.brief(same.operation().value()) + " was given twice";
-    }
-
-    String server(Operation operation) {
+    private String server(Operation operation) {
         return say.name(Objects.requireNonNull(operation.servedBy()));
     }
 
-    String lagging(NodeClaim.Lagging lagging) {
-        return say.name(lagging.node()) + " had still not applied entry " + lagging.entry()
-                + " when the run ended, " + SimTime.length(lagging.atNanos() - lagging.sinceNanos())
-                + " after another node had";
-    }
-
-    String traffic(NodeClaim.Traffic traffic) {
+    private String traffic(NodeClaim.Traffic traffic) {
         return Digits.grouped(traffic.count()) + " of all " + Digits.grouped(traffic.total())
                 + " messages were of the type " + traffic.type();
     }

@@ -4,23 +4,22 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Roles;
-import dev.anachron.explain.Change;
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Events;
-import dev.anachron.trace.FaultType;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** How the sentences of one story name parties, entries, answers and faults. */
 final class Notation {
@@ -127,15 +126,6 @@ final class Notation {
     /** {@code x = 7}, or {@code no value of x}. */
     static String value(String key, Value value) {
         return value.equals(Value.NIL) ? "no value of " + key : key + " = " + Value.brief(value);
-    }
-
-    /** {@code the partition at 2.000 s}. */
-    static String faultAt(FaultChanged strike) {
-        return "the " + strike.description().type().noun()
-                + (strike.description().type() == FaultType.GARBAGE_COLLECTION
-                        ? " that was switched on at "
-                        : " at ")
-                + SimTime.moment(strike.atNanos());
     }
 
     /** The content of an entry: the command of a client, or else its own description. */

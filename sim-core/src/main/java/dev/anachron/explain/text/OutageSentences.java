@@ -1,57 +1,74 @@
 package dev.anachron.explain.text;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Enumerations;
-import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.check.requests.Quantiles;
 import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.OutageClaim.Stretch;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.outage.OutageStory;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.RollCall.Peer;
+import dev.anachron.explain.story.StormStory;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.trace.CriticalPaths.Kind;
+import dev.anachron.trace.CriticalPaths.Part;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The sentences for each {@link OutageClaim}. */
+/** The sentences for each {@link OutageClaim}, without their full stops. */
 record OutageSentences(Notation say) {
-
-    private static final int ALL = Integer.MAX_VALUE;
-
-    /** The way of a request to its node is not worth a second date. */
-    private static final long SLACK_NANOS = 10 * SimTime.MILLI;
+    private static final int PARTS_AT_MOST = 4;
 
     String of(OutageClaim claim) {
-        if (claim instanceof OutageClaim.Outage outage) {
-            return "So " + outcome(outage) + stretches(outage) + end(outage);
-        } else if (claim instanceof Stretch stretch) {
-            return step(stretch);
-        } else if (claim instanceof OutageClaim.Elections elections) {
-            return "So " + outcome(elections) + (elections.count() > 2 ? ". For example, " : ": ")
-                    + clause(elections.typical()) + ".";
-        } else if (claim instanceof OutageClaim.LeaderLost lost) {
-            return doubt(lost)
-                    + (lost.obstacles().isEmpty()
-                            ? ""
-                            : ": " + new ObstacleSentences(say).all(lost.obstacles(), ALL))
-                    + ".";
+        if (claim instanceof RollCall call) {
+            return rollCall(call);
+        } else if (claim instanceof OutageClaim.Outage outage) {
+            return outage(outage);
+        } else if (claim instanceof OutageClaim.TimeSpent spent) {
+            return sum(spent);
+        } else if (claim instanceof OutageClaim.TimedOut late) {
+            return say.name(late.node()) + " stood for election after a time-out of "
+                    + SimTime.length(late.nanos());
+        } else if (claim instanceof OutageClaim.Candidacies bids) {
+            return say.names(bids.nodes()) + " began a new " + say.era() + " "
+                    + Notation.times(bids.count()) + (bids.nodes().size() > 1 ? " in all" : "")
+                    + " until " + SimTime.moment(bids.untilNanos());
+        } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
+            return "The heartbeats of " + say.name(beats.leader()) + " went on, and "
+                    + say.names(beats.followers()) + " did not stand for election";
+        } else if (claim instanceof OutageClaim.Unheard silence) {
+            Part delay = silence.delay();
+            return say.name(silence.node()) + " timed out after " + SimTime.length(silence.nanos())
+                    + " without a message from the leader " + say.name(silence.leader())
+                    + (silence.sent() ? "" : ", which had sent it none")
+                    + (delay == null ? "" : " (" + part(delay) + ")");
+        } else if (claim instanceof OutageClaim.SteppedDown end) {
+            return say.name(end.role().node()) + " stopped leading on "
+                    + (end.input() instanceof Delivered message
+                            ? say.name(message.from()) + "'s "
+                            : "its own timer ")
+                    + StormStory.type(end.input()) + ", and became "
+                    + Roles.told((Fact.Role) end.role().fact());
         }
-
-        return "Meanwhile " + new ObstacleSentences(say).clause(claim) + ".";
+        OutageClaim.Elections all = (OutageClaim.Elections) claim;
+        return "there were " + all.count() + " elections "
+                + (all.shard().isEmpty() ? "" : "in " + all.shard() + " ") + "within "
+                + SimTime.length(all.atNanos() - all.fromNanos());
     }
 
-    /** Refusals have a step of their own. */
-    private String step(Stretch stretch) {
-        boolean refused =
-                stretch.obstacles().stream().limit(2).anyMatch(Path.Refused.class::isInstance);
-        return when(stretch) + clause(stretch, ALL, refused ? 1 : 2) + ".";
-    }
-
-    String outcome(OutageClaim.Outage outage) {
-        String length = SimTime.length(outage.nanos());
+    private String outage(OutageClaim.Outage outage) {
+        String length = SimTime.length(outage.atNanos() - outage.fromNanos());
         Operation slow = outage.slow();
         return slow != null
                         && (slow.command() instanceof Command.Write
@@ -59,190 +76,134 @@ record OutageSentences(Notation say) {
                 ? say.own(slow) + " took " + length
                 : say.name(outage.client()) + " got no answer "
                         + (outage.shard().isEmpty() ? "" : "from " + outage.shard() + " ") + "for "
-                        + length;
+                        + length + (outage.lasted() ? ", and none in time later, either" : "");
     }
 
-    String outcome(OutageClaim.Elections elections) {
-        return "there were " + elections.count() + " elections "
-                + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ") + "within "
-                + SimTime.length(elections.atNanos() - elections.fromNanos());
-    }
-
-    /** The longest stretch, and the others that took a quarter of the time and had another obstacle. */
-    private String stretches(OutageClaim.Outage outage) {
-        List<Stretch> all = outage.byLength();
-        long nanos = outage.nanos();
-        if (all.isEmpty()) {
-            return ".";
-        }
-        Stretch longest = all.get(0);
-        return (10 * longest.nanos() >= 9 * nanos ? ": " : ". " + when(longest))
-                + clause(longest, ALL, ALL) + "."
-                + others(outage)
-                        .map(one -> " " + when(one)
-                                + new ObstacleSentences(say).all(one.obstacles(), 1) + ".")
-                        .collect(Collectors.joining());
-    }
-
-    static Stream<Stretch> others(OutageClaim.Outage outage) {
-        List<Stretch> all = outage.byLength();
-        return all.stream()
-                .skip(1)
-                .filter(one -> (4 * one.nanos() >= outage.nanos() || isBlackout(one))
-                        && !one.obstacles().isEmpty()
-                        && !OutageStory.gists(all.get(0).obstacles())
-                                .contains(OutageStory.gists(one.obstacles()).get(0)))
-                .sorted(Comparator.comparing(one -> !isBlackout(one)));
-    }
-
-    private static boolean isBlackout(Stretch stretch) {
-        return stretch.obstacles().stream()
-                .anyMatch(one -> one instanceof Path.Stopped stopped
-                        && stopped.down().size() == stopped.total());
-    }
-
-    /** A silence has its own times, and may have begun before its stretch. */
-    private static String when(Stretch stretch) {
-        if (stretch.claims().allMatch(Path.Silent.class::isInstance)) {
-            return "";
-        }
-        return (stretch.open() ? "From " : "Between ") + SimTime.moment(stretch.atNanos())
-                + (stretch.open() ? " until at least " : " and ")
-                + SimTime.moment(stretch.untilNanos()) + ", ";
-    }
-
-    private static String end(OutageClaim.Outage outage) {
-        boolean healed = outage.healedNanos() != SimTime.NEVER;
-        long afterNanos = outage.atNanos() - outage.healedNanos();
-        if (outage.lasted()) {
-            boolean late = outage.stretches().stream()
-                    .flatMap(Stretch::claims)
-                    .anyMatch(one ->
-                            one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP);
-            return (late
-                            ? " No later answer came in time, either"
-                            : " No answer came later, either")
-                    + (healed && afterNanos > 0
-                            ? ", although the fault had ended at "
-                                    + SimTime.moment(outage.healedNanos())
-                            : "")
-                    + ".";
-        }
-        return (healed && 10 * afterNanos > outage.nanos()
-                        ? " The outage outlasted the fault by " + SimTime.length(afterNanos) + "."
-                        : "")
-                + (outage.stretches().stream().anyMatch(Stretch::open)
-                        ? " The outage is counted to the end of an unsuccessful request; the client's next success came at "
-                                + SimTime.moment(outage.answeredNanos()) + "."
-                        : "");
-    }
-
-    /** {@code n1 waited for a majority, but n2 and n3 were down}, with at most this many waits and obstacles. */
-    String clause(Stretch stretch, int waits, int obstacles) {
-        List<Path> told = stretch.waits().size() > waits
-                ? stretch.waits().stream()
-                        .filter(one -> !(one instanceof Path.Leaderless))
-                        .limit(waits)
-                        .toList()
-                : stretch.waits();
-        String wait = told.stream()
-                .filter(one -> !isOwnWork(one, stretch))
-                .map(one -> waiting(one, stretch, waits == ALL))
-                .collect(Collectors.joining("; "));
-        String obstacle = new ObstacleSentences(say).all(stretch.obstacles(), obstacles);
-        if (wait.isEmpty() || obstacle.isEmpty()) {
-            return wait + obstacle;
-        }
-        Path last = told.get(told.size() - 1);
-        if (last instanceof Path.Silent) {
-            return obstacle + ", and " + wait;
-        } else if (stretch.obstacles().get(0) instanceof Path.Messages some
-                && some.end() == Path.End.LATE
-                && some.fault() == null) {
-            return wait + ", and " + obstacle;
-        }
-        return wait
-                + (last instanceof Path.Waited
-                                || last instanceof Path.Asked
-                                || (last instanceof Path.PutOff off
-                                        && off.answer() instanceof Response.Redirect to
-                                        && to.leader() != null)
-                        ? ", but "
-                        : last instanceof Path.Leaderless
-                                        || stretch.obstacles().get(0)
-                                                instanceof OutageClaim.TimedOut
-                                ? "; "
-                                : " while ")
-                + obstacle;
-    }
-
-    /** That a node kept a request goes without saying if its slow work comes next. */
-    private static boolean isOwnWork(Path wait, Stretch stretch) {
-        return wait instanceof Path.Unanswered kept
-                && stretch.obstacles().stream()
-                        .limit(1)
-                        .anyMatch(one -> one instanceof Path.SlowWork work
-                                && kept.by().equals(List.of(work.node())));
-    }
-
-    private String waiting(Path wait, Stretch stretch, boolean dated) {
-        if (wait instanceof Path.Leaderless
-                && wait.untilNanos() - wait.atNanos() == stretch.nanos()) {
-            return "no node led";
-        }
-        return dated && wait instanceof Path.Waited waited
-                ? say.names(waited.by()) + (waited.by().size() > 1 ? " each waited" : " waited")
-                        + ownTimes(waited, stretch) + " for " + waited.what()
-                : new PathSentences(say).clause(wait);
-    }
-
-    /** Empty only if each node waited throughout the stretch. */
-    private static String ownTimes(Path.Waited waited, Stretch stretch) {
-        List<Interval> firsts =
-                waited.by().stream().map(node -> waited.times(node).get(0)).toList();
-        long slackNanos = Math.min(SLACK_NANOS, stretch.nanos() / 10);
-        if (waited.spells().size() > firsts.size()) {
-            long firstNanos =
-                    firsts.stream().mapToLong(Interval::fromNanos).min().orElseThrow();
-            return (waited.by().stream().allMatch(node -> waited.times(node).size() > 1)
-                            ? " repeatedly"
-                            : " at times")
-                    + (firstNanos - stretch.atNanos() > slackNanos
-                            ? ", from " + SimTime.moment(firstNanos) + " on,"
-                            : "");
-        }
-        String from = ", from " + moments(firsts.stream().map(Interval::fromNanos));
-        if (firsts.stream().anyMatch(one -> stretch.untilNanos() - one.toNanos() > slackNanos)) {
-            return from + " until at least " + moments(firsts.stream().map(Interval::toNanos))
-                    + ",";
-        }
-        return firsts.stream().anyMatch(one -> one.fromNanos() - stretch.atNanos() > slackNanos)
-                ? from + " on,"
-                : "";
-    }
-
-    /** One for each node, or one for all. */
-    private static String moments(Stream<Long> nanos) {
-        List<String> all = nanos.map(SimTime::moment).toList();
-        return all.stream().allMatch(all.get(0)::equals) ? all.get(0) : Enumerations.all(all);
-    }
-
-    String clause(OutageClaim.LeaderLost lost) {
-        return (lost.obstacles().isEmpty()
+    /** Parts under a twentieth of the whole are summed up. */
+    private String sum(OutageClaim.TimeSpent spent) {
+        long nanos = spent.operation().latencyNanos();
+        List<Part> told = spent.parts().stream()
+                .filter(one ->
+                        20 * one.nanos() >= nanos || one.equals(spent.parts().get(0)))
+                .limit(PARTS_AT_MOST)
+                .toList();
+        long restNanos = nanos - told.stream().mapToLong(Part::nanos).sum();
+        return "The answer took " + told.stream().map(this::part).collect(Collectors.joining(", "))
+                + (restNanos == 0
                         ? ""
-                        : new ObstacleSentences(say).all(lost.obstacles(), 2) + ", so ")
-                + doubt(lost);
+                        : ", and " + Quantiles.Sample.of(restNanos).text() + " for the rest");
     }
 
-    private String doubt(OutageClaim.LeaderLost lost) {
-        if (lost.node().equals(lost.leader())) {
-            return say.name(lost.node()) + " lost its leadership";
+    private String part(Part part) {
+        String who = say.names(part.parties());
+        return Quantiles.Sample.of(part.nanos()).text()
+                + switch (part.kind()) {
+                    case NETWORK ->
+                        " on the network between " + who
+                                + (part.names().size() > 2
+                                        ? " (" + String.join(", ", part.names()) + ")"
+                                        : "");
+                    case QUEUE -> " in the queue of " + who;
+                    case DISK_QUEUE -> " in the queue for the disk of " + who;
+                    case WORK -> " of work at " + who;
+                    case DISK -> " for the disk of " + who;
+                    case PAUSE -> " in a pause of " + who;
+                    case TIMER ->
+                        " for " + who + "'s timer"
+                                + (part.names().isEmpty()
+                                        ? ""
+                                        : " " + String.join(", ", part.names()));
+                    case OTHER -> " that the trace does not explain";
+                };
+    }
+
+    private String rollCall(RollCall call) {
+        String caller = say.name(call.caller());
+        if (call.what().isEmpty()) {
+            return caller
+                    + (call.peers().get(0).message().message() instanceof Request
+                            ? " asked "
+                            : " sent messages to ")
+                    + say.names(call.peers().stream().map(Peer::node).toList()) + ": "
+                    + fates(call, peer -> true, "; ");
         }
-        return say.name(lost.node())
-                + (lost.silentNanos() == 0
-                        ? " set out to replace the leader "
-                        : " timed out after " + SimTime.length(lost.silentNanos())
-                                + " without a message from the leader ")
-                + say.name(lost.leader());
+        Predicate<Peer> blamed = peer -> call.tooFew() && peer.isObstacle();
+        String others = fates(call, blamed.negate(), "; ");
+        return caller + " waited for " + call.what()
+                + (call.tooFew() ? ", because " + fates(call, blamed, ", and ") : "")
+                + (others.isEmpty() ? "" : "; " + others);
+    }
+
+    /** Peers with the same fate are named together. */
+    private String fates(RollCall call, Predicate<Peer> wanted, String between) {
+        Map<String, List<Peer>> alike = new LinkedHashMap<>();
+        call.peers().stream()
+                .filter(wanted)
+                .forEach(peer -> alike.computeIfAbsent(
+                                fate(peer, "", false, call), unused -> new ArrayList<>())
+                        .add(peer));
+        return alike.values().stream()
+                .map(same -> fate(
+                        same.get(0),
+                        say.names(same.stream().map(Peer::node).toList()),
+                        same.size() > 1,
+                        call))
+                .collect(Collectors.joining(between));
+    }
+
+    private String fate(Peer peer, String who, boolean many, RollCall call) {
+        String was = many ? " were " : " was ";
+        String message = "the "
+                + (peer.message().message() instanceof Request
+                        ? "request"
+                        : peer.message().message().type());
+        FaultChanged fault = peer.fault();
+        Part delay = peer.delay();
+        String lost = "lost"
+                + (fault != null && fault.description().type() == FaultType.PARTITION
+                        ? " in the partition"
+                        : "");
+        return switch (peer.fate()) {
+            case UNDER_WAY -> who + " never took up " + message;
+            case DOWN -> who + was + "down";
+            case PAUSED -> who + was + "paused";
+            case LOST -> message + " to " + who + " was " + lost;
+            case QUEUE_FULL -> message + " to " + who + " was dropped from a full queue";
+            case LATE ->
+                who + " had not answered after "
+                        + SimTime.length(call.untilNanos() - peer.message().atNanos())
+                        + (delay == null ? "" : " (" + delay(delay, peer, many) + ")");
+            case SILENT -> who + " got " + message + ", but sent nothing back";
+            case RECEIVED -> who + " got " + message;
+            case ANSWER_LOST -> (many ? "the answers of " : "the answer of ") + who + was + lost;
+            case REFUSED ->
+                who
+                        + (peer.why().isEmpty() && peer.answer() != null
+                                ? " answered \"" + answer(peer.answer()) + "\""
+                                : (many ? " each" : "") + " refused (" + peer.why() + ")");
+            case ANSWERED -> who + " answered";
+        };
+    }
+
+    /** A delay at the peer itself, or on its link, needs no names. */
+    private String delay(Part delay, Peer peer, boolean many) {
+        String length = SimTime.length(delay.nanos()) + (many ? " each" : "");
+        boolean own = delay.parties().contains(peer.node());
+        if (own && delay.parties().contains(peer.message().from())) {
+            return length + " on the network";
+        }
+        return own && delay.kind() == Kind.DISK ? length + " for writing to disk" : part(delay);
+    }
+
+    private String answer(Response response) {
+        if (response instanceof Response.Redirect redirect) {
+            NodeId leader = redirect.leader();
+            return leader == null ? "I know no leader" : "ask " + say.name(leader);
+        } else if (response instanceof Response.Busy busy) {
+            return "not now, " + busy.why().text();
+        } else if (response instanceof Response.Refused refused) {
+            return "no, " + refused.why().text();
+        }
+        return response instanceof Response.Behind ? "I am behind" : "what you have seen is lost";
     }
 }

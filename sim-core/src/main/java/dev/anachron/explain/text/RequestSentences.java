@@ -1,6 +1,7 @@
 package dev.anachron.explain.text;
 
 import dev.anachron.base.Counts;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.explain.Copy;
 import dev.anachron.history.Operation;
@@ -19,7 +20,9 @@ record RequestSentences(Notation say) {
             return client + " had no result yet, and sent " + command + " again, to "
                     + say.name(retried.node()) + ".";
         } else if (claim instanceof Copy.GaveUp) {
-            return client + " gave up on " + command + " without knowing its outcome.";
+            return client + " gave up on " + command + " after "
+                    + SimTime.length(operation.latencyNanos())
+                    + (operation.isRead() ? "." : ", without knowing its outcome.");
         } else if (claim instanceof Copy.Believed believed) {
             return client + " got " + answer(operation, operation.value()) + " from the Byzantine "
                     + say.names(believed.nodes()) + ", and believed " + replies(believed) + ".";
@@ -29,7 +32,7 @@ record RequestSentences(Notation say) {
                 + ", which gave " + answer(operation, late.value()) + ".";
     }
 
-    static String replies(Copy.Believed believed) {
+    private static String replies(Copy.Believed believed) {
         int count = believed.nodes().size();
         return count == 1
                 ? "a single reply"

@@ -1,5 +1,6 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.Action;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
@@ -45,7 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The sentences for each {@link TransactionClaim}, and the clauses that they share with summaries. */
+/** The sentences for each {@link TransactionClaim}. */
 final class TransactionSentences {
     static final String EVERY_VOTE = "the coordinator of a two-phase commit needs every vote";
 
@@ -71,43 +72,72 @@ final class TransactionSentences {
                     + end.who().name()
                     + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts." : ".");
         } else if (claim instanceof Undelivered lost) {
-            return Notation.capitalised(undelivered(lost)) + ".";
+            return Notation.capitalised("the "
+                            + (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " of "
+                            + say.name(lost.message().from()) + " did not reach "
+                            + say.name(lost.message().to()))
+                    + ".";
         }
         return conclusion(claim) + ".";
     }
 
     private String conclusion(TransactionClaim claim) {
         if (claim instanceof NoSerialOrder order) {
-            return "So the results fit " + noOrder(order) + ": " + dependencies(order);
+            return "the results fit " + noOrder(order) + textbookName(order.cycle()) + ": "
+                    + dependencies(order);
         } else if (claim instanceof Missed missed) {
             return Notation.capitalised(rule(missed));
         } else if (claim instanceof SkewedSnapshot skew) {
-            return "The snapshot was taken after that commit, but " + clocks(skew);
+            return skew.snapshot().who().name() + " took its snapshot after "
+                    + skew.commit().who().name() + "'s commit, but " + clocks(skew);
         } else if (claim instanceof SplitSnapshot split) {
-            return split(split);
+            return split.first().who().name() + " had no common snapshot: "
+                    + steps.node(split.second())
+                    + " took its part "
+                    + SimTime.length(split.second().atNanos() - split.first().atNanos())
+                    + " later than " + steps.node(split.first());
         } else if (claim instanceof Unchecked passed) {
             return passed.commit().who().name() + " could commit, since " + validation(passed);
         } else if (claim instanceof DirtyRead dirty) {
-            return "So " + dirty(dirty)
+            return steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
+                    + (dirty.replaced()
+                            ? ", which " + dirty.write().who().name()
+                                    + " changed again before its commit"
+                            : ", from an attempt that never committed")
                     + ": at read uncommitted, reads ignore the locks of writers";
         } else if (claim instanceof Forgotten lost) {
-            return "So " + lost(lost) + ": " + forgetting(lost);
+            return JournalSentences.write(lost.write()) + " was lost after the commit"
+                    + (lost.partly() ? ", while another of its writes took effect" : "") + ": "
+                    + forgetting(lost);
         } else if (claim instanceof CommittedTwice twice) {
-            return "So " + twice.first().who().name() + " was committed twice: "
-                    + repetition(twice);
+            return twice.first().who().name() + " was committed twice: "
+                    + steps.node(twice.second())
+                    + (LostCommitStory.isLogged(twice.first().entry())
+                                    || !twice.first()
+                                            .entry()
+                                            .node()
+                                            .equals(twice.second().entry().node())
+                            ? " did not know of the first commit, and ran the request again"
+                            : " had not logged its first decision, and ran the request again");
         } else if (claim instanceof Unvoted unvoted) {
-            return "So " + unvoted(unvoted) + ": " + EVERY_VOTE;
+            return unvoted(unvoted) + ": " + EVERY_VOTE;
         } else if (claim instanceof Deadlock deadlock) {
-            return "So there was a deadlock: " + waits(deadlock)
+            return "there was a deadlock: " + waits(deadlock)
                     + (isDistributed(deadlock)
                             ? ". No node saw the whole cycle, so only a time-out ended it"
                             : isGivenUp(deadlock)
                                     ? ". No node broke it before a client gave up"
                                     : "");
         } else if (claim instanceof Blocked blocked) {
-            return "So " + blocked(blocked) + ": " + obstacle(blocked);
+            return say.name(blocked.first().operation().client()) + " was blocked for "
+                    + SimTime.length(blocked.untilNanos() - blocked.first().atNanos())
+                    + (blocked.attempts() > 1 ? ", over " + blocked.attempts() + " attempts," : "")
+                    + " by the locks of " + steps.who(blocked.holder()) + ": " + obstacle(blocked);
         } else if (claim instanceof OwnWait own) {
-            return "So " + waited(own) + ": " + sleep(own);
+            return say.name(own.sleep().operation().client()) + " waited "
+                    + SimTime.length(own.waitedNanos()) + " for "
+                    + own.sleep().who().name() + ": " + "one of its own statements is a wait of "
+                    + SimTime.length(((Slept) own.sleep().step()).nanos());
         }
         AbortCount count = (AbortCount) claim;
         return "The run had " + Counts.grouped(count.total(), "abort") + ", "
@@ -121,19 +151,30 @@ final class TransactionSentences {
                 };
     }
 
-    String unvoted(Unvoted claim) {
+    private String unvoted(Unvoted claim) {
         return Counts.of(claim.attempts(), "attempt") + " of "
                 + say.name(claim.abort().operation().client()) + " got no further than the vote";
     }
 
-    String undelivered(Undelivered lost) {
-        return "the " + (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " of "
-                + say.name(lost.message().from()) + " did not reach "
-                + say.name(lost.message().to());
+    /** Two cycles of two have names in textbooks. */
+    private static String textbookName(List<Dependency> cycle) {
+        List<Dependency> misses = cycle.stream()
+                .filter(edge -> edge.kind() == Dependency.Kind.MISSED)
+                .toList();
+        if (cycle.size() != 2 || misses.isEmpty()) {
+            return "";
+        }
+        Dependency miss = misses.get(0);
+        Dependency back = cycle.get(1 - cycle.indexOf(miss));
+        boolean lost = back.kind() == Dependency.Kind.OVERWRITTEN
+                && back.from().equals(miss.to())
+                && (back.to().equals(miss.from())
+                        || back.to().entry().actions().get(0).kind() == Action.Kind.WRITE);
+        return misses.size() == 2 ? " (write skew)" : lost ? " (a lost update)" : "";
     }
 
     /** A cycle that needs real time may still be serializable. */
-    static String noOrder(NoSerialOrder order) {
+    private static String noOrder(NoSerialOrder order) {
         return "no serial order"
                 + (order.cycle().stream().anyMatch(edge -> edge.kind() == Dependency.Kind.EARLIER)
                         ? " that respects real time"
@@ -163,7 +204,7 @@ final class TransactionSentences {
     }
 
     /** Why a read did not see or keep out a write. */
-    static String rule(Missed missed) {
+    private static String rule(Missed missed) {
         String reader = missed.read().who().name();
         String writer = missed.write().who().name();
         String key = TransactionCycle.key(missed.write().entry());
@@ -196,7 +237,7 @@ final class TransactionSentences {
         };
     }
 
-    String clocks(SkewedSnapshot skew) {
+    private String clocks(SkewedSnapshot skew) {
         List<String> errors = new ArrayList<>();
         if (skew.behindNanos() > 0) {
             errors.add(steps.node(skew.snapshot()) + " stamped the snapshot by a clock that was "
@@ -218,14 +259,7 @@ final class TransactionSentences {
                         : ", and there was no commit wait");
     }
 
-    String split(SplitSnapshot split) {
-        return split.first().who().name() + " had no common snapshot: " + steps.node(split.second())
-                + " took its part "
-                + SimTime.length(split.second().atNanos() - split.first().atNanos())
-                + " later than " + steps.node(split.first());
-    }
-
-    static String validation(Unchecked passed) {
+    private static String validation(Unchecked passed) {
         return switch (((Committed) passed.commit().step()).validation()) {
             case WRITES ->
                 "snapshot isolation checks only whether two transactions wrote the same object";
@@ -235,20 +269,7 @@ final class TransactionSentences {
         };
     }
 
-    String dirty(DirtyRead dirty) {
-        return steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
-                + (dirty.replaced()
-                        ? ", which " + dirty.write().who().name()
-                                + " changed again before its commit"
-                        : ", from an attempt that never committed");
-    }
-
-    static String lost(Forgotten lost) {
-        return JournalSentences.write(lost.write()) + " was lost after the commit"
-                + (lost.partly() ? ", while another of its writes took effect" : "");
-    }
-
-    String forgetting(Forgotten lost) {
+    private String forgetting(Forgotten lost) {
         JournalEntry entry = lost.step().entry();
         String node = steps.node(lost.step());
         String what = entry.is(Voted.class)
@@ -263,18 +284,7 @@ final class TransactionSentences {
                 : node + " had logged " + what + ", but that record did not survive";
     }
 
-    String repetition(CommittedTwice twice) {
-        return steps.node(twice.second())
-                + (LostCommitStory.isLogged(twice.first().entry())
-                                || !twice.first()
-                                        .entry()
-                                        .node()
-                                        .equals(twice.second().entry().node())
-                        ? " did not know of the first commit, and ran the request again"
-                        : " had not logged its first decision, and ran the request again");
-    }
-
-    static String waits(Deadlock deadlock) {
+    private static String waits(Deadlock deadlock) {
         List<Took> waits = deadlock.waits();
         return clauses(IntStream.range(0, waits.size())
                 .mapToObj(i -> {
@@ -290,12 +300,12 @@ final class TransactionSentences {
                 .toList());
     }
 
-    static boolean isGivenUp(Deadlock deadlock) {
+    private static boolean isGivenUp(Deadlock deadlock) {
         return deadlock.end().step() instanceof Aborted abort
                 && abort.ground() == TransactionStep.Ground.GIVEN_UP;
     }
 
-    static boolean isDistributed(Deadlock deadlock) {
+    private static boolean isDistributed(Deadlock deadlock) {
         return deadlock.waits().stream()
                         .map(wait -> wait.entry().node())
                         .distinct()
@@ -303,15 +313,8 @@ final class TransactionSentences {
                 > 1;
     }
 
-    String blocked(Blocked blocked) {
-        return say.name(blocked.first().operation().client()) + " was blocked for "
-                + SimTime.length(blocked.untilNanos() - blocked.first().atNanos())
-                + (blocked.attempts() > 1 ? ", over " + blocked.attempts() + " attempts," : "")
-                + " by the locks of " + steps.who(blocked.holder());
-    }
-
     /** Why the holder of a lock did not end. */
-    String obstacle(Blocked blocked) {
+    private String obstacle(Blocked blocked) {
         TransactionStep step = blocked.holder().step();
         String holder = blocked.holder().who().name();
         ProcessChanged stop = blocked.stop();
@@ -338,16 +341,5 @@ final class TransactionSentences {
         }
         return holder + " had locked " + ((Waited) blocked.first().step()).target()
                 + " first, and a transaction keeps its locks until it ends";
-    }
-
-    String waited(OwnWait own) {
-        return say.name(own.sleep().operation().client()) + " waited "
-                + SimTime.length(own.waitedNanos()) + " for "
-                + own.sleep().who().name();
-    }
-
-    static String sleep(OwnWait own) {
-        return "one of its own statements is a wait of "
-                + SimTime.length(((Slept) own.sleep().step()).nanos());
     }
 }

@@ -20,6 +20,15 @@ record VersionSentences(Notation say) {
                     + write(kept.first()) + ", and kept the one that came last.";
         } else if (claim instanceof Copy.Confirmed confirmed) {
             return confirmed(confirmed);
+        } else if (claim instanceof Copy.Overlap sets) {
+            List<NodeId> read = HeldVersion.nodes(sets.read().replicas());
+            List<NodeId> both =
+                    read.stream().filter(sets.write().replicas()::contains).toList();
+            return "The write quorum (" + say.names(sets.write().replicas())
+                    + ") and the read quorum (" + say.names(read)
+                    + (both.isEmpty()
+                            ? ") did not overlap."
+                            : ") overlapped in " + say.names(both) + ".");
         } else if (claim instanceof Copy.Heard heard) {
             return heard(heard);
         }
@@ -29,11 +38,11 @@ record VersionSentences(Notation say) {
     }
 
     /** {@code ann's write x=1}. */
-    String write(Stamp stamp) {
+    private String write(Stamp stamp) {
         return say.name(stamp.client()) + "'s " + stamp.command().text();
     }
 
-    static String noun(Stamp stamp) {
+    private static String noun(Stamp stamp) {
         return stamp.isTime() ? "timestamp" : "version number";
     }
 

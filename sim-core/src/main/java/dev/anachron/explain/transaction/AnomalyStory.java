@@ -135,7 +135,11 @@ final class AnomalyStory {
                 .or(() -> writer.first(Aborted.class));
         end.ifPresent(steps::tell);
         if (end.isEmpty()) {
-            steps.lastsUntil(steps.story.enoughNanos());
+            steps.run
+                    .timeline()
+                    .crashes(write.node(), write.atNanos())
+                    .findFirst()
+                    .ifPresent(crash -> steps.lastsUntil(crash.fromNanos()));
         }
         steps.offer(writer.all(Waited.class));
         steps.offer(Stream.of(writer, index.attempt(read)).flatMap(one -> one.all(Executed.class)));

@@ -87,7 +87,7 @@ public record LostCommitStory(TransactionSteps steps) {
         powerCut.or(() -> crashes.stream().findFirst())
                 .ifPresent(crash -> steps.lastsUntil(
                         crash.ended() == null ? crash.fromNanos() : crash.toNanos()));
-        steps.lastsUntil(steps.story.enoughNanos());
+
         boolean unflushed = powerCut.isPresent()
                 && !steps.run.trace().shards().divided()
                 && steps.run.timeline().faults().stream()

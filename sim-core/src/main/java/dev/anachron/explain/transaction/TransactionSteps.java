@@ -3,7 +3,6 @@ package dev.anachron.explain.transaction;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.txn.TransactionNumbers;
-import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim.GaveUp;
 import dev.anachron.explain.TransactionClaim.Named;
@@ -47,10 +46,10 @@ final class TransactionSteps {
     private final List<LongFunction<Claim>> conclusions = new ArrayList<>();
     private long untilNanos;
 
-    TransactionSteps(Dossier run, Causes causes) {
+    TransactionSteps(Dossier run) {
         this.run = run;
         this.index = TransactionIndex.of(run);
-        this.story = new StoryBuilder(run, causes);
+        this.story = new StoryBuilder(run);
     }
 
     void tell(JournalEntry entry) {

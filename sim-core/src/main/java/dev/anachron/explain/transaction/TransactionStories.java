@@ -1,18 +1,15 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
-import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict;
+import dev.anachron.check.Violation;
 import dev.anachron.check.measure.MissingMoney;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.check.txn.Balances;
 import dev.anachron.check.txn.TransactionNumbers;
-import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim.OwnWait;
-import dev.anachron.explain.evidence.Proofs;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.internal.TransactionStep.Applied;
 import dev.anachron.spi.internal.TransactionStep.CommitWait;
@@ -23,7 +20,6 @@ import dev.anachron.spi.internal.TransactionStep.Snapshot;
 import dev.anachron.spi.internal.TransactionStep.Voted;
 import dev.anachron.spi.internal.TransactionStep.Waited;
 import dev.anachron.trace.JournalEntry;
-import dev.anachron.trace.Storm;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,35 +28,28 @@ import java.util.stream.Stream;
 
 /** Chooses the story for a run whose nodes keep a journal of their transactions. */
 public final class TransactionStories {
-    private static final String ABORTS = "aborts";
-    private static final String MONEY = "missing-money";
 
     /** A run with at most this many transactions can be shown as a whole. */
     private static final int FEW = 6;
 
     private TransactionStories() {}
 
-    /** Whether this measure has a story about transactions. */
-    public static boolean explains(String measure, Dossier run) {
-        return (measure.equals(ABORTS) || measure.equals(MONEY))
-                && !of(measure, Verdict.invalid("", List.of()), run, Causes.UNKNOWN)
-                        .isEmpty();
-    }
-
     /** Empty if a general story is better. */
-    public static List<Claim> of(String subject, Verdict verdict, Dossier run, Causes causes) {
+    public static List<Claim> of(Violation violation, Dossier run) {
         if (run.trace().journal().isEmpty()) {
             return List.of();
         }
-        TransactionSteps steps = steps(run, causes);
-        if (subject.equals(ABORTS)) {
+        TransactionSteps steps = steps(run);
+        if (violation == Violation.Plain.ABORTS) {
             new AbortStory(steps).tellCommonest();
-        } else if (subject.equals(MONEY)) {
+        } else if (violation == Violation.Plain.MISSING_MONEY) {
             tellMissingMoney(steps);
-        } else if (Waits.isAbout(subject)) {
-            Waits.longest(subject, run).ifPresent(wait -> tellWait(wait, steps));
-        } else if (!subject.equals(Storm.PROMISE) && !Checkers.isOfSteps(subject)) {
-            tellAnomaly(subject, verdict, steps);
+        } else if (violation instanceof Violation.Outage outage) {
+            tellWait(outage.client(), outage.time(), steps);
+        } else if (violation instanceof Violation.Conflict conflict) {
+            tellAnomaly(conflict.kind(), conflict.operations(), steps);
+        } else if (violation instanceof Violation.LostWrite lost) {
+            tellAnomaly(Violation.Conflict.Kind.CYCLE, List.of(lost.write()), steps);
         }
         return steps.end();
     }
@@ -70,7 +59,7 @@ public final class TransactionStories {
         if (run.trace().journal().isEmpty() || run.history().operations().size() > FEW) {
             return List.of();
         }
-        TransactionSteps steps = steps(run, Causes.UNKNOWN);
+        TransactionSteps steps = steps(run);
         if (!new AbortStory(steps).tellCommonest()) {
             BlockingStory blocking = new BlockingStory(steps);
             blocking.longest(steps.index.all()).ifPresent(blocking::tell);
@@ -97,29 +86,25 @@ public final class TransactionStories {
     }
 
     /** The transactions of a short run get their numbers at once, so that these do not depend on the first story. */
-    private static TransactionSteps steps(Dossier run, Causes causes) {
+    private static TransactionSteps steps(Dossier run) {
         if (run.history().operations().size() <= FEW) {
             run.history()
                     .operations()
                     .forEach(operation -> TransactionNumbers.of(run).of(operation.id()));
         }
-        return new TransactionSteps(run, causes);
+        return new TransactionSteps(run);
     }
 
-    private static void tellAnomaly(String subject, Verdict verdict, TransactionSteps steps) {
-        List<Operation> blamed = Proofs.operations(verdict, steps.run.history());
-        if (blamed.isEmpty()
-                || !blamed.stream().allMatch(one -> steps.index.covers(one.returnedNanos()))) {
-            return;
-        }
-        if (subject.equals(Checkers.DURABILITY.name())) {
-            blamed = blamed.subList(0, 1);
-        } else if (subject.equals(Balances.COVERED)) {
-            blamed = overdrawer(steps).map(List::of).orElse(blamed);
-        }
-        if (!subject.equals(Balances.TOTAL)
-                || !tellHalfCommit(blamed.get(blamed.size() - 1).returnedNanos(), steps)) {
-            new AnomalyStory(steps).tell(blamed);
+    private static void tellAnomaly(
+            Violation.Conflict.Kind kind, List<Operation> blamed, TransactionSteps steps) {
+        if (blamed.stream().allMatch(one -> steps.index.covers(one.returnedNanos()))
+                && (kind != Violation.Conflict.Kind.WRONG_TOTAL
+                        || !tellHalfCommit(blamed.get(blamed.size() - 1).returnedNanos(), steps))) {
+            new AnomalyStory(steps)
+                    .tell(
+                            kind == Violation.Conflict.Kind.OVERDRAFT
+                                    ? overdrawer(steps).map(List::of).orElse(blamed)
+                                    : blamed);
         }
     }
 
@@ -179,10 +164,10 @@ public final class TransactionStories {
     }
 
     /** Tells what took at least half of a wait, if other transactions or its own statements did. */
-    private static void tellWait(Waits.Wait wait, TransactionSteps steps) {
+    private static void tellWait(NodeId client, Interval wait, TransactionSteps steps) {
         List<TransactionAttempt> own = steps.index
                 .all()
-                .filter(one -> one.operation.client().equals(wait.client())
+                .filter(one -> one.operation.client().equals(client)
                         && one.operation.invokedNanos() < wait.toNanos()
                         && one.operation.returnedNanos() > wait.fromNanos())
                 .toList();
@@ -208,7 +193,7 @@ public final class TransactionStories {
 
     /** The client's attempt may also be the survivor of a deadlock, or time out just after the other one. */
     private static boolean tellConflicts(
-            List<TransactionAttempt> own, Waits.Wait wait, TransactionSteps steps) {
+            List<TransactionAttempt> own, Interval wait, TransactionSteps steps) {
         AbortStory aborts = new AbortStory(steps);
         LockWaits locks = new LockWaits(steps.index, steps.run);
         boolean undisturbed =

@@ -16,6 +16,7 @@ import dev.anachron.protocol.paxos.PaxosTimer.Tick;
 import dev.anachron.protocol.paxos.PaxosTimer.Timeout;
 import dev.anachron.protocol.paxos.PaxosTimer.TryAgain;
 import dev.anachron.protocol.paxos.Role.Idle;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
@@ -39,9 +40,13 @@ final class PaxosNode implements Node {
     private final Learner learner;
     private final Proposer proposer;
     private final boolean restarted;
+    private final Described choice;
 
     PaxosNode(NodeContext context) {
         Rules rules = Rules.of(context.settings());
+        this.choice = new AwaitedAnswers(
+                () -> context.majority() - 1,
+                to -> to.word("a majority of the acceptors to choose the command"));
         this.acceptor = new Acceptor(rules, context.saved());
         this.learner = new Learner(rules);
         this.proposer = new Proposer(context, rules, acceptor, learner);
@@ -177,9 +182,7 @@ final class PaxosNode implements Node {
             proposer.policy().onCommand(request, out);
         }
         if (!learner.hasExecuted(request)) {
-            out.waits(
-                    request.client(),
-                    to -> to.word("a majority of the acceptors to choose the command"));
+            out.waits(request.client(), choice);
         }
     }
 

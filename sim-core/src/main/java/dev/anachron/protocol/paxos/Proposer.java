@@ -14,14 +14,17 @@ import dev.anachron.protocol.paxos.PaxosTimer.Timeout;
 import dev.anachron.protocol.paxos.Role.Idle;
 import dev.anachron.protocol.paxos.Role.Preparing;
 import dev.anachron.protocol.paxos.Role.Proposing;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.RoleKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Section 2.2: in phase 1 a proposer finds out which value it may propose, and in phase 2 it
@@ -142,7 +145,11 @@ final class Proposer {
         context.peers().forEach(peer -> out.send(peer, prepare));
         take(context.self(), acceptor.onPrepare(prepare, out), out);
         if (role instanceof Preparing) {
-            out.waits(context.self(), last > heardOf ? PROMISES : PROMISES_IN_VAIN);
+            out.waits(
+                    context.self(),
+                    new AwaitedAnswers(
+                            () -> context.majority() - 1,
+                            last > heardOf ? PROMISES : PROMISES_IN_VAIN));
         }
     }
 

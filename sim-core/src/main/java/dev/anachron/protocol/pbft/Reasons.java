@@ -2,6 +2,8 @@ package dev.anachron.protocol.pbft;
 
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
@@ -12,7 +14,8 @@ final class Reasons {
     private final Replica replica;
 
     /** Every request gives it, so it is made once. */
-    private final Described execution = to -> to.value(execution());
+    private final Described execution =
+            new AwaitedAnswers(this::othersNeeded, to -> to.value(execution()));
 
     Reasons(Replica replica) {
         this.replica = replica;
@@ -33,7 +36,8 @@ final class Reasons {
         return replica.leads()
                 ? quorum() + " to commit the request"
                 : "the primary " + replica.primary() + " to order the request, and for " + quorum()
-                        + " to commit it";
+                        + " to commit it, with a time-out of at least "
+                        + SimTime.length(replica.rules.timeoutNanos());
     }
 
     void waitsForNumbers(Request request, Outbox out) {
@@ -98,5 +102,9 @@ final class Reasons {
 
     private String quorum() {
         return replica.rules.quorum() + " of the " + replica.rules.replicas() + " replicas";
+    }
+
+    private int othersNeeded() {
+        return replica.hasBegun() && replica.leads() ? replica.rules.quorum() - 1 : 0;
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.protocol.primarybackup;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
@@ -14,7 +15,8 @@ final class Reasons {
     private List<NodeId> watchers = List.of();
 
     // Every change may give one of these, so they are made once.
-    private final Described backups = to -> to.value(backups() + " to acknowledge the change");
+    private final Described backups = new AwaitedAnswers(
+            this::backupsNeeded, to -> to.value(backups() + " to acknowledge the change"));
     private final Described degraded = to -> to.value(degraded());
 
     Reasons(Replica replica) {
@@ -152,7 +154,7 @@ final class Reasons {
 
     private String backups() {
         List<NodeId> all = replica.context.peers();
-        int needed = replica.rules.needed(all.size());
+        int needed = backupsNeeded();
         if (all.size() == 1) {
             return "its backup " + all.get(0);
         }
@@ -183,5 +185,9 @@ final class Reasons {
         return "it had stopped waiting for its backups, after "
                 + SimTime.length(replica.rules.degradeNanos())
                 + " without the acknowledgements that it needed";
+    }
+
+    private int backupsNeeded() {
+        return replica.rules.needed(replica.context.peers().size());
     }
 }

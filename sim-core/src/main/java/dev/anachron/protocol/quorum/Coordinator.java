@@ -14,6 +14,7 @@ import dev.anachron.protocol.quorum.QuorumMessage.Put;
 import dev.anachron.protocol.quorum.QuorumMessage.PutReply;
 import dev.anachron.protocol.quorum.QuorumMessage.Repair;
 import dev.anachron.protocol.quorum.Round.Phase;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
@@ -138,9 +139,11 @@ final class Coordinator {
         }
     }
 
-    private static void waitsForQuorum(Round round, Outbox out) {
+    private void waitsForQuorum(Round round, Outbox out) {
         if (!round.isAnswered()) {
-            out.waits(round.ticket.client(), round);
+            out.waits(
+                    round.ticket.client(),
+                    new AwaitedAnswers(() -> round.othersNeeded(context.self()), round));
         }
     }
 

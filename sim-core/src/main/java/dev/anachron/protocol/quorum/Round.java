@@ -5,6 +5,9 @@ import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +15,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The work of a coordinator for one request. Its phases:
@@ -123,6 +125,20 @@ final class Round implements Described {
             to.value(writing.need().text(replicas));
             to.word(readsOnly() ? "to store the value that it had read" : "to store the value");
         }
+    }
+
+    /** How many nodes besides the coordinator must answer in this phase. */
+    int othersNeeded(NodeId coordinator) {
+        Need need = phase instanceof Phase.Reading reading
+                ? reading.need()
+                : phase instanceof Phase.Writing writing ? writing.need() : Need.NOTHING;
+        return need.shares().stream()
+                .mapToInt(share -> share.count()
+                        - (share.among().contains(coordinator) && replicas.contains(coordinator)
+                                ? 1
+                                : 0))
+                .max()
+                .orElse(0);
     }
 
     /** {@code read x; told by n1 n2; answered}. */

@@ -6,6 +6,7 @@ import dev.anachron.base.Version;
 import dev.anachron.protocol.raft.LogEntry.Configuration;
 import dev.anachron.protocol.raft.RaftMessage.PreVote;
 import dev.anachron.protocol.raft.RaftMessage.RequestVote;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
@@ -18,9 +19,12 @@ final class Reasons {
     private final Server server;
 
     // Every request gives one of these, so they are made once.
-    private final Described storedEntry = to -> to.value(majorityToStore("the entry"));
-    private final Described confirmation = to -> to.value(confirmation());
-    private final Described copies = to -> to.value("the copies of " + majorityOfMembers());
+    private final Described storedEntry =
+            new AwaitedAnswers(this::othersNeeded, to -> to.value(majorityToStore("the entry")));
+    private final Described confirmation =
+            new AwaitedAnswers(this::othersNeeded, to -> to.value(confirmation()));
+    private final Described copies = new AwaitedAnswers(
+            this::othersNeeded, to -> to.value("the copies of " + majorityOfMembers()));
     private final Described proposal = to -> to.value(proposal());
 
     /** Whether it stepped down for lack of a majority, and has known no leader since. */
@@ -132,12 +136,18 @@ final class Reasons {
     }
 
     void waitsForPreVotes(Outbox out) {
-        out.waits(server.self(), to -> to.value("the pre-votes of " + majority()));
+        out.waits(
+                server.self(),
+                new AwaitedAnswers(
+                        this::othersNeeded, to -> to.value("the pre-votes of " + majority())));
     }
 
     void waitsForVotes(Outbox out) {
         if (server.role() instanceof Role.Candidate) {
-            out.waits(server.self(), to -> to.value("the votes of " + majority()));
+            out.waits(
+                    server.self(),
+                    new AwaitedAnswers(
+                            this::othersNeeded, to -> to.value("the votes of " + majority())));
         }
     }
 
@@ -283,5 +293,9 @@ final class Reasons {
         return server.members().containsAll(server.context.nodes())
                 ? "a majority"
                 : "a majority of the voters (" + NodeId.list(server.members()) + ")";
+    }
+
+    private int othersNeeded() {
+        return server.configuration().members().size() / 2;
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.zab.Role.Following;
 import dev.anachron.protocol.zab.Role.Looking;
+import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
@@ -14,7 +15,8 @@ final class Reasons {
     private final Peer peer;
 
     // Every request gives one of these, so they are made once.
-    private final Described quorum = to -> to.value(quorum() + " to store the transaction");
+    private final Described quorum = new AwaitedAnswers(
+            this::followersNeeded, to -> to.value(quorum() + " to store the transaction"));
     private final Described leader =
             to -> to.value("the leader " + leader() + " to handle the forwarded request");
 
@@ -25,7 +27,10 @@ final class Reasons {
     // On the way to a leader
 
     void waitsForVotes(Looking looking, Outbox out) {
-        out.waits(peer.self(), to -> to.value(votes(looking)));
+        out.waits(
+                peer.self(),
+                new AwaitedAnswers(
+                        () -> peer.context.majority() - 1, to -> to.value(votes(looking))));
     }
 
     private String votes(Looking looking) {
@@ -166,5 +171,9 @@ final class Reasons {
                 ? "a majority"
                 : peer.rules.followersNeeded(peer.context)
                         + " followers (it did not count itself towards the majority)";
+    }
+
+    private int followersNeeded() {
+        return peer.rules.followersNeeded(peer.context);
     }
 }

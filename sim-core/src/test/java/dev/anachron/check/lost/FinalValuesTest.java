@@ -3,9 +3,11 @@ package dev.anachron.check.lost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +31,6 @@ class FinalValuesTest {
         History history = new History(
                 HistoryText.parse(operations.replace("; ", "\n")).operations(),
                 new History.Circumstances(false, 0, 100 * SimTime.MILLI));
-        assertThat(FinalValues.judge(history).status()).isEqualTo(status);
+        assertThat(FinalValues.judge(Dossier.of(history)).status()).isEqualTo(status);
     }
 }

@@ -27,13 +27,15 @@ import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The values that clients were told decide; writers and versions only tell equal values apart. */
 class RecordedTransactionsTest {
@@ -469,7 +471,7 @@ class RecordedTransactionsTest {
 
         assertThat(new Aborts().measure(dossier())).isEqualTo(1);
         Verdict broken = checker("cursor-stability").check(dossier());
-        assertThat(Stories.of("", broken, dossier()).stream()
+        assertThat(Stories.of(broken, dossier()).stream()
                         .map(step -> step.atNanos() / SimTime.MILLI + " " + step.text()))
                 .containsExactly(
                         "3 T1 (ann) read x=0.",
@@ -491,7 +493,7 @@ class RecordedTransactionsTest {
         progress(8, "ann", 1, "committed", Stage.COMMITTED);
 
         Verdict broken = checker("read-committed").check(dossier());
-        assertThat(Stories.of("", broken, dossier()).stream()
+        assertThat(Stories.of(broken, dossier()).stream()
                         .map(step -> step.atNanos() / SimTime.MILLI + " " + step.text()))
                 .containsExactly(
                         "1 T1 (ann) wrote x=1.",
@@ -514,7 +516,7 @@ class RecordedTransactionsTest {
         progress(7, "bob", 1, "aborted", Stage.ABORTED);
 
         Verdict broken = BankChecker.ALL.get(1).check(dossier());
-        assertThat(Stories.of("", broken, dossier()).stream().map(Evidence::text))
+        assertThat(Stories.of(broken, dossier()).stream().map(Evidence::text))
                 .containsExactly(
                         "T2 (ann) read a=5.",
                         "T2 (ann) read a=3 wrote a=-1.",

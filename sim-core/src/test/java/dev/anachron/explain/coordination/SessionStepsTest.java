@@ -7,7 +7,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
@@ -24,9 +23,11 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** What readers are told of the clients of a coordination service. */
 class SessionStepsTest {
@@ -82,19 +83,13 @@ class SessionStepsTest {
                 .map(event -> Evidence.of((Noted) event))
                 .toList();
 
-        assertThat(told(Stories.of(
-                        Checkers.COORDINATION.get(0).name(),
-                        Verdict.invalid("older", answers),
-                        run())))
+        assertThat(told(Stories.of(Verdict.invalid("older", answers), run())))
                 .containsExactly(
                         "5 c2 was told that /election/c1-0 had changed.",
                         "10 zk1 answered c1 from the state after entry 7.",
                         "20 zk2 answered c1 from the state after entry 6.",
                         "20 So c1 saw an older state than before.");
-        assertThat(told(Stories.of(
-                        Checkers.COORDINATION.get(0).name(),
-                        Verdict.invalid("wrong", answers.subList(0, 1)),
-                        run())))
+        assertThat(told(Stories.of(Verdict.invalid("wrong", answers.subList(0, 1)), run())))
                 .containsExactly(
                         "5 c2 was told that /election/c1-0 had changed.",
                         "10 zk1 answered c1 from the state after entry 7.");

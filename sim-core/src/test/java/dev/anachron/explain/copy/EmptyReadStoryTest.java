@@ -7,11 +7,12 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.EmptyReads;
-import dev.anachron.explain.Causes;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.text.Narrator;
-import java.util.stream.Collectors;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.stream.Collectors;
 
 /** Stories of reads that found nothing. */
 class EmptyReadStoryTest {
@@ -49,8 +50,7 @@ class EmptyReadStoryTest {
         Dossier run = new Dossier(HistoryText.parse(history), TraceText.parse(""));
         return new Narrator(run)
                         .sentences(EmptyReadStory.of(
-                                new EmptyReads().errors(run),
-                                new StoryBuilder(run, Causes.UNKNOWN)))
+                                new EmptyReads().errors(run), new StoryBuilder(run)))
                         .stream()
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n", "", "\n"));

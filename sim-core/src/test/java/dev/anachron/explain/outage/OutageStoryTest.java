@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
-import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Stories;
-import java.util.List;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
 
 class OutageStoryTest {
     /** The measure of outages counts the whole run, since no request was ever answered. */
@@ -22,7 +23,7 @@ class OutageStoryTest {
                         0 n1 proposer 1
                         7000 n1 proposer 141
                         """));
-        List<Evidence> story = Stories.of(subject, Verdict.invalid("", List.of()), run);
+        List<Evidence> story = Stories.of(subject, run);
         assertThat(story.get(story.size() - 1).text())
                 .startsWith("So c1 got no answer for " + waited);
     }

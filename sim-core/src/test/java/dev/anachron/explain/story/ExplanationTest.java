@@ -17,24 +17,25 @@ import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.check.lock.TokenOrder;
 import dev.anachron.check.session.MonotonicReads;
-import dev.anachron.explain.Causes;
 import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.List;
-import java.util.stream.Collectors;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Explanations as people read them. */
 class ExplanationTest {
     private static String explain(Checker checker, History history, Trace trace) {
         Verdict verdict = checker.check(new Dossier(history, trace));
-        return Stories.of(checker.name(), verdict, new Dossier(history, trace)).stream()
+        return Stories.of(verdict, new Dossier(history, trace)).stream()
                 .map(Evidence::text)
                 .collect(Collectors.joining("\n", "", "\n"));
     }
@@ -68,22 +69,21 @@ class ExplanationTest {
                         """);
     }
 
-    /** What a fault made others believe outlives it; any other fault that was over by then does not matter. */
+    /** What a fault made others believe outlives it; any other fault that was over by then gives way to a later one. */
     @ParameterizedTest
-    @CsvSource({"true, true, true", "false, true, false", "true, false, false"})
-    void aLieOutlivesItsFault(boolean lies, boolean effective, boolean told) {
+    @CsvSource({"true, true", "false, false"})
+    void aLieOutlivesItsFault(boolean lies, boolean told) {
         History history = HistoryText.parse("c1 read y → 8 [5631,5640] v110@1 from n3");
         FaultDescription description =
                 new FaultDescription(FaultType.OTHER, List.of(new NodeId("n1")), "n1 lied.", lies);
         Trace trace = new Trace(
                 List.of(
                         new FaultChanged(SimTime.seconds(2), 0, true, "lies", description),
-                        new FaultChanged(SimTime.seconds(5), 0, false, "lies", description)),
+                        new FaultChanged(SimTime.seconds(5), 0, false, "lies", description),
+                        new FaultChanged(SimTime.seconds(5), 1, true, "other")),
                 "");
         Verdict verdict = new Linearizable().check(new Dossier(history, trace));
-        Causes causes = new Causes(List.of(), false, strike -> effective, FaultChanged::fault);
-        assertThat(Stories.of("linearizable", verdict, new Dossier(history, trace), causes).stream()
-                        .map(Evidence::text))
+        assertThat(Stories.of(verdict, new Dossier(history, trace)).stream().map(Evidence::text))
                 .isNotEmpty()
                 .filteredOn(sentence -> sentence.equals("n1 lied."))
                 .hasSize(told ? 2 : 0);
@@ -227,7 +227,7 @@ class ExplanationTest {
                         n1 and n2 had write x=5 then, n3 did not.
                         A fault began: crash n2.
                         n3 became leader in term 2.
-                        The log of n3 ended at 1@1, without write x=5.
+                        n3 took over with a log that ended at 1@1, without write x=5.
                         n1 removed entry 2@1 from its log.
                         So write x=5 was lost: c1 had been told that it had been done, but in the end only n2 still has it, and the cluster goes on without it.
                         """);
@@ -264,7 +264,7 @@ class ExplanationTest {
                         n2, in term 2, acted on an outdated AppendEntries of term 1 from n1.
                         n2 removed entry 2@2 from its log.
                         n1 became leader in term 3.
-                        The log of n1 ended at 1@1, without write x=5.
+                        n1 took over with a log that ended at 1@1, without write x=5.
                         """);
         assertThat(explain(new Durability(), history, TraceText.parse(String.format(trace, 2))))
                 .contains("n2 removed entry 2@2 from its log.")
@@ -273,7 +273,7 @@ class ExplanationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        election-safety      | 1 n1 leader 1; 2 n2 leader 1                         | n1 became leader in term 1.; n2 became leader in term 1.; So term 1 had two leaders.
+        election-safety      | 1 n1 leader 1; 2 n2 leader 1                         | n1 became leader in term 1.; n2 became leader in term 1.; So term 1 had two leaders, n1 and n2.
         leader-append-only   | 1 n1 append 1@1 a; 2 n1 leader 2; 3 n1 truncate 1    | n1 became leader in term 2.; n1 removed the end of its log from index 1 on.; So the log of n1 did not only grow at its end.
         log-matching         | 1 n1 append 1@1 a; 2 n2 append 1@1 b                 | n1 put entry 1@1 (the 1st entry, made in term 1) into its log: a.; n2 put entry 1@1 into its log: b.; So two logs differ where they must be the same.
         state-machine-safety | 1 n1 apply 1@1 a; 2 n2 apply 1@2 b                   | n1 applied entry 1@1 (the 1st entry, made in term 1): a.; n2 applied entry 1@2: b.; So n1 and n2 executed different entries at index 1: "a" of term 1, and "b" of term 2.

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.view.chart.elections.ElectionTimesComparison;
 import dev.anachron.picture.view.chart.latency.LatencyComparison;
+import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
 import dev.anachron.picture.view.chart.operations.SameMomentComparison;
 import dev.anachron.picture.view.chart.staleness.StalenessComparison;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
@@ -17,6 +18,7 @@ public final class Comparisons {
             new LatencyStalenessComparison(),
             new VisibilityComparison(),
             new LatencyComparison(),
+            new TimeSpentComparison(),
             new StalenessComparison(),
             new SameMomentComparison());
 

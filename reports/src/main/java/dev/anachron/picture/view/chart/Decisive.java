@@ -2,10 +2,14 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Copy;
 import dev.anachron.history.Operation;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.DescriptionParts;
@@ -34,13 +38,22 @@ public record Decisive(long atNanos, String words) {
      * promises were kept, the end of a fault that had an effect.
      */
     public static List<Decisive> of(Judged judged) {
-        return judged.mostTelling()
-                .map(finding -> broken(judged, finding))
-                .orElseGet(() -> kept(judged));
+        return judged.shown().map(finding -> broken(judged, finding)).orElseGet(() -> kept(judged));
     }
 
     private static List<Decisive> broken(Judged judged, Finding finding) {
         List<Evidence> proof = finding.verdict().evidence();
+        Optional<Copy.Gone> gone = new Claims(judged.claims(finding)).last(Copy.Gone.class);
+        if (finding.verdict().violation() instanceof Violation.LostWrite lost
+                && gone.isPresent()
+                && gone.get().atNanos() > lost.write().returnedNanos()) {
+            return List.of(
+                    new Decisive(
+                            lost.write().returnedNanos(), brief(judged, finding, proof.get(0))),
+                    new Decisive(
+                            gone.get().atNanos(),
+                            "it is gone from " + NodeId.list(gone.get().nodes())));
+        }
         long last = judged.brokenNanos(finding);
         Evidence end = proof.stream()
                 .filter(one -> one.operation() >= 0 || !one.parties().isEmpty())
@@ -73,16 +86,14 @@ public record Decisive(long atNanos, String words) {
 
     /** {@code linearizable is violated}; empty when every promise was kept. */
     public static String broken(Judged judged) {
-        return judged.mostTelling()
-                .map(finding -> finding.checker() + " is violated")
-                .orElse("");
+        return judged.shown().map(finding -> finding.checker() + " is violated").orElse("");
     }
 
     /** The operation or the fact, without the number of its request. */
     private static String brief(Judged judged, Finding finding, Evidence evidence) {
         if (evidence.operation() >= 0) {
             Operation operation = judged.run().history().operation(evidence.operation());
-            boolean lost = finding.checker().equals("durability");
+            boolean lost = judged.violation(finding) instanceof Violation.LostWrite;
             if (operation.command() instanceof Command.Transaction) {
                 return operation.client() + "'s transaction" + (lost ? " was acknowledged" : "");
             }

@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TimeScale;
 import dev.anachron.picture.model.Anchor;
@@ -17,10 +17,14 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
+import dev.anachron.trace.CriticalPaths;
+import dev.anachron.trace.TraceEvent;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The messages of the stretches, as samples between the lanes: those that ended early, and heartbeats that went on. */
 final class OutageArrows {
@@ -46,13 +50,12 @@ final class OutageArrows {
             double right = scale.x(episode.time().toNanos());
             double room = Math.min(220, (right - scale.x(episode.time().fromNanos())) / 4);
             for (Claim claim : episode.claims()) {
-                if (claim instanceof Path.Messages some) {
-                    right -= room;
-                    add(
-                            some,
-                            Math.max(
-                                    scale.x(some.atNanos()),
-                                    Math.min(right, scale.x(some.untilNanos()))));
+                if (claim instanceof RollCall call) {
+                    call.peers().stream()
+                            .collect(Collectors.groupingBy(
+                                    RollCall.Peer::fate, TreeMap::new, Collectors.toList()))
+                            .values()
+                            .forEach(this::add);
                 } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
                     right -= room;
                     add(
@@ -68,33 +71,36 @@ final class OutageArrows {
         }
     }
 
-    private void add(Path.Messages some, double x) {
-        boolean slow = some.tookNanos() > 0 && some.end() == Path.End.LATE;
-        double length = slow
-                ? Math.max(
-                        SLANT, scale.x(some.atNanos() + some.tookNanos()) - scale.x(some.atNanos()))
-                : SLANT;
-        String fate = switch (some.end()) {
-            case LATE, UNDER_WAY ->
-                slow ? SimTime.length(some.tookNanos()) + " on the way" : "delayed";
-            case HELD -> "held back";
-            case GIVEN_UP -> "too late";
-            case RECEIVER_PAUSED, IGNORED -> "not taken up";
-            case LOST, QUEUE_FULL, RECEIVER_DOWN -> "lost";
-        };
-        String what = some.purpose() == Path.Purpose.ANSWER
-                ? "answers"
-                : some.types().size() == 1 ? some.types().get(0) : "messages";
-        // With several senders and receivers, a claim does not say which pairs it is about; one
-        // sender is drawn.
-        add(
-                some.by().get(0),
-                some.to(),
-                x,
-                length,
-                Role.VIOLATION,
-                slow || some.end() == Path.End.GIVEN_UP,
-                slow ? fate : what + ": " + fate);
+    /** Draws the messages of one fate from the moment at which the first was sent. */
+    private void add(List<RollCall.Peer> peers) {
+        RollCall.Peer first = peers.get(0);
+        TraceEvent.Sent sent = first.message();
+        CriticalPaths.Part delay = first.delay();
+        double x = Math.max(scale.left(), scale.x(sent.atNanos())) + SLANT;
+        List<NodeId> to = peers.stream().map(RollCall.Peer::node).toList();
+        if (first.fate() == RollCall.Fate.LOST || first.fate() == RollCall.Fate.QUEUE_FULL) {
+            add(sent.from(), to, x, SLANT, Role.VIOLATION, false, sent.message().type() + ": lost");
+        } else if (first.fate() == RollCall.Fate.ANSWER_LOST) {
+            add(
+                    first.node(),
+                    List.of(sent.from()),
+                    x,
+                    SLANT,
+                    Role.VIOLATION,
+                    false,
+                    "answer: lost");
+        } else if (delay != null
+                && first.isObstacle()
+                && delay.kind() == CriticalPaths.Kind.NETWORK) {
+            add(
+                    sent.from(),
+                    to,
+                    x,
+                    2 * APART,
+                    Role.VIOLATION,
+                    true,
+                    SimTime.length(delay.nanos()) + " on the network");
+        }
     }
 
     private void add(

@@ -1,16 +1,16 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.ClockLine;
-import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
 import dev.anachron.picture.model.Role;
-import dev.anachron.spi.Response;
 import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -43,18 +43,46 @@ final class OutageBars {
                         stop.began().change() == ProcessChanged.Change.PAUSED ? "paused" : "down");
             }
         }
-        scene.claims(Claim.class).forEach(claim -> lane.addObstacle(claim, node));
+        scene.claims(RollCall.class)
+                .forEach(call -> call.peers().forEach(peer -> lane.addDelay(peer, node)));
+        scene.claims(Path.Queue.class)
+                .filter(queue -> queue.node().equals(node))
+                .forEach(queue -> lane.add(
+                        queue.atNanos(),
+                        queue.untilNanos(),
+                        Role.INDETERMINATE,
+                        "messages wait in its queue for up to "
+                                + SimTime.length(queue.longestNanos()),
+                        "queue"));
         for (OutageScene.Episode episode : scene.episodes()) {
             RoleSpan role = timeline.role(node, episode.time().fromNanos());
             boolean leads = role != null
                     && role.leads()
                     && role.toNanos() >= episode.time().toNanos();
             episode.claims()
-                    .forEach(claim ->
-                            lane.addWait(claim, episode.time(), node, leads ? "as leader, " : ""));
+                    .forEach(claim -> lane.addWait(claim, node, leads ? "as leader, " : ""));
         }
+        new Claims(scene.story())
+                .all(OutageClaim.TimedOut.class)
+                .filter(late -> late.node().equals(node))
+                .forEach(late -> lane.add(
+                        late.atNanos() - late.nanos(),
+                        late.atNanos(),
+                        Role.READ,
+                        "waits for its time-out of " + SimTime.length(late.nanos()),
+                        "time-out"));
         for (RoleSpan role : timeline.roles()) {
             if (role.node().equals(node) && role.leads()) {
+                timeline.leaderships().stream()
+                        .filter(next -> next.epoch() > role.epoch()
+                                && role.contains(next.fromNanos())
+                                && !scene.part().trace().shards().divided())
+                        .findFirst()
+                        .ifPresent(next -> lane.add(
+                                next.fromNanos(),
+                                role.toNanos(),
+                                Role.OUTVOTED,
+                                "believes it leads"));
                 lane.add(
                         role.fromNanos(),
                         role.toNanos(),
@@ -81,80 +109,50 @@ final class OutageBars {
         add(fromNanos, role.toNanos(), Role.FAINT, "asks for votes", "stands");
     }
 
-    private void addObstacle(Claim claim, NodeId node) {
-        if (claim instanceof Path.SlowWork work && work.node().equals(node)) {
-            String length = SimTime.length(work.untilNanos() - work.atNanos());
+    private void addDelay(RollCall.Peer peer, NodeId node) {
+        CriticalPaths.Part delay = peer.delay();
+        if (delay != null
+                && delay.parties().equals(List.of(node))
+                && (delay.kind() == CriticalPaths.Kind.DISK
+                        || delay.kind() == CriticalPaths.Kind.WORK)) {
+            String length = SimTime.length(delay.nanos());
             add(
-                    work.atNanos(),
-                    work.untilNanos(),
+                    peer.message().atNanos(),
+                    peer.message().atNanos() + delay.nanos(),
                     Role.FAULT,
-                    (work.wrote() ? "one write to its disk: " : "one piece of work: ") + length,
-                    (work.wrote() ? "write: " : "work: ") + length,
+                    (delay.kind() == CriticalPaths.Kind.DISK ? "writes to its disk: " : "works: ")
+                            + length,
                     length);
-        } else if (claim instanceof OutageClaim.Mute mute && mute.nodes().contains(node)) {
-            add(
-                    mute.atNanos(),
-                    mute.untilNanos(),
-                    Role.FAULT,
-                    mute.disk() ? "silent, with a faulty disk" : "runs, but sends nothing",
-                    "silent");
-        } else if (claim instanceof OutageClaim.TimerDrift drift
-                && drift.nodes().contains(node)) {
-            String speed = drift.driftPpb() == ClockLine.STOPPED
-                    ? "stopped"
-                    : drift.driftPpb() < 0 ? "slow" : "fast";
-            add(drift.atNanos(), drift.untilNanos(), Role.FAULT, "its timers are " + speed, speed);
-        } else if (claim instanceof Path.Queue queue && queue.node().equals(node)) {
-            add(
-                    queue.atNanos(),
-                    queue.untilNanos(),
-                    Role.INDETERMINATE,
-                    "overloaded: messages wait in its queue for up to "
-                            + SimTime.length(queue.longestNanos()),
-                    "overloaded");
         }
     }
 
-    private void addWait(Claim claim, Interval time, NodeId node, String office) {
-        long fromNanos = Math.max(time.fromNanos(), claim.atNanos());
-        if (claim instanceof Path.Waited waited && waited.by().contains(node)) {
-            List<Interval> own = waited.times(node);
+    private void addWait(Claim claim, NodeId node, String office) {
+        if (claim instanceof RollCall call
+                && call.caller().equals(node)
+                && !call.what().isEmpty()) {
             add(
-                    own.get(0).fromNanos(),
-                    own.get(own.size() - 1).toNanos(),
+                    call.atNanos(),
+                    call.untilNanos(),
                     Role.READ,
-                    office + "waits for " + waited.what(),
-                    "waits for " + waited.what(),
+                    office + "waits for " + call.what(),
+                    "waits for " + call.what(),
                     "waits");
-        } else if (claim instanceof Path.Refused refused && refused.by().contains(node)) {
+        } else if (claim instanceof RollCall call) {
+            call.peers().stream()
+                    .filter(peer -> peer.node().equals(node) && !peer.why().isEmpty())
+                    .forEach(peer -> add(
+                            peer.message().atNanos(),
+                            call.untilNanos(),
+                            Role.INDETERMINATE,
+                            office + "has refused: " + peer.why(),
+                            "has refused"));
+        } else if (claim instanceof OutageClaim.Unheard silence
+                && silence.node().equals(node)) {
             add(
-                    fromNanos,
-                    refused.untilNanos(),
-                    Role.INDETERMINATE,
-                    office + "refuses: " + refused.why(),
-                    "refuses");
-        } else if (claim instanceof Path.PutOff off && off.by().contains(node)) {
-            String does = off.answer() instanceof Response.Behind
-                    ? "is behind"
-                    : off.answer() instanceof Response.Redirect to && to.leader() != null
-                            ? "redirects to " + to.leader()
-                            : "refuses";
-            add(fromNanos, off.untilNanos(), Role.INDETERMINATE, office + does, does);
-        } else if (claim instanceof OutageClaim.TimedOut once
-                && once.count() == 1
-                && once.parties().contains(node)) {
-            add(
-                    once.atNanos() - once.longestNanos(),
-                    once.atNanos(),
+                    silence.atNanos() - silence.nanos(),
+                    silence.atNanos(),
                     Role.READ,
-                    "waits for its time-out of " + SimTime.length(once.longestNanos()),
-                    "time-out");
-        } else if (claim instanceof OutageClaim.LeaderLost lost && lost.node().equals(node)) {
-            add(
-                    lost.atNanos() - lost.silentNanos(),
-                    lost.atNanos(),
-                    Role.READ,
-                    "hears nothing from " + lost.leader(),
+                    "hears nothing from " + silence.leader(),
                     "time-out",
                     "waits");
         }

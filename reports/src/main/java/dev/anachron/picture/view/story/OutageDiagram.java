@@ -1,12 +1,10 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.Counts;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.outage.WaitStories;
+import dev.anachron.explain.RollCall;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.layout.TimeScale;
@@ -23,17 +21,17 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.FaultDescription;
-import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** An outage or a series of elections, with a lane for each party and a numbered caption for each stretch. */
+/** An outage, a series of elections or a whole run, with a lane for each party and a numbered caption for each stretch. */
 final class OutageDiagram {
 
     private static final Lettering NAME = Lettering.plain(15, true);
@@ -41,13 +39,16 @@ final class OutageDiagram {
     private static final double HEIGHT = 370;
     private static final double BAR = 20;
     private static final double LINE = 21;
-    private static final int FAULTS_AT_MOST = 2;
+    private static final int FAULT_ROWS = 3;
 
     private final Canvas canvas = new Canvas();
     private final OutageScene scene;
     private final double width;
     private final TimeScale scale;
-    private final List<Span<FaultChanged>> faults;
+
+    /** In rows, within which they do not overlap. */
+    private final List<List<Span<FaultChanged>>> faults = new ArrayList<>();
+
     private final Map<NodeId, Double> lanes = new LinkedHashMap<>();
     private final double top;
     private final double step;
@@ -58,7 +59,7 @@ final class OutageDiagram {
     private OutageDiagram(OutageScene scene, double width) {
         this.scene = scene;
         this.width = width;
-        this.faults = scene.faults().stream().limit(FAULTS_AT_MOST).toList();
+        scene.faults().forEach(this::place);
         this.top = faults.size() * (BAR + 3);
         List<NodeId> near = scene.lanes(false);
         List<NodeId> far = scene.lanes(true);
@@ -83,26 +84,46 @@ final class OutageDiagram {
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         return OutageScene.of(judged.dossier(), story)
                 .filter(scene -> !scene.episodes().isEmpty())
-                .map(scene -> new StoryDiagram(
-                        new OutageDiagram(scene, StoryDiagram.WIDE).draw("diagram wide"),
-                        new OutageDiagram(scene, StoryDiagram.NARROW).draw("diagram narrow")));
+                .map(OutageDiagram::of);
+    }
+
+    static StoryDiagram of(OutageScene scene) {
+        return new StoryDiagram(
+                new OutageDiagram(scene, StoryDiagram.WIDE).draw("diagram wide"),
+                new OutageDiagram(scene, StoryDiagram.NARROW).draw("diagram narrow"));
+    }
+
+    private void place(Span<FaultChanged> strike) {
+        for (List<Span<FaultChanged>> row : faults) {
+            if (row.get(row.size() - 1).toNanos() <= strike.fromNanos()) {
+                row.add(strike);
+                return;
+            }
+        }
+        if (faults.size() < FAULT_ROWS) {
+            faults.add(new ArrayList<>(List.of(strike)));
+        }
     }
 
     private Drawing draw(String classes) {
         drawStretches();
         for (int i = 0; i < faults.size(); i++) {
-            Span<FaultChanged> strike = faults.get(i);
-            FaultDescription fault = strike.began().description();
-            drawBar(
-                    new OutageBars.Bar(
-                            strike.fromNanos(),
-                            strike.toNanos(),
-                            Role.FAULT,
-                            List.of(fault.label(), fault.type().noun())),
-                    i * (BAR + 3) + BAR / 2);
+            for (Span<FaultChanged> strike : faults.get(i)) {
+                FaultDescription fault = strike.began().description();
+                drawBar(
+                        new OutageBars.Bar(
+                                strike.fromNanos(),
+                                strike.toNanos(),
+                                Role.FAULT,
+                                List.of(fault.label(), fault.type().noun())),
+                        i * (BAR + 3) + BAR / 2);
+            }
         }
         lanes.forEach(this::drawLane);
-        scene.sides().filter(sides -> !Double.isNaN(cutY)).ifPresent(this::drawCut);
+        scene.cut().stream()
+                .findFirst()
+                .filter(peer -> !Double.isNaN(cutY))
+                .ifPresent(this::drawCut);
         arrows.draw(canvas);
         drawAxis();
         double height = drawCaptions();
@@ -111,9 +132,11 @@ final class OutageDiagram {
                 width,
                 height,
                 "",
-                scene.episodes().stream()
-                        .map(OutageScene.Episode::caption)
-                        .collect(Collectors.joining(" ")));
+                scene.episodes().isEmpty()
+                        ? "The answers, leaders and faults of the whole run."
+                        : scene.episodes().stream()
+                                .map(OutageScene.Episode::caption)
+                                .collect(Collectors.joining(" ")));
     }
 
     private void drawStretches() {
@@ -149,7 +172,7 @@ final class OutageDiagram {
         canvas.line(
                 new Style.Paint(Role.FAINT, Pen.THIN),
                 Segment.level(scale.left(), scale.right(), y));
-        if (WaitStories.nodes(scene.part()).contains(party)) {
+        if (scene.nodes().contains(party)) {
             OutageBars.of(scene, party).forEach(bar -> drawBar(bar, y));
             return;
         }
@@ -162,23 +185,21 @@ final class OutageDiagram {
                 .toList();
         if (!answers.isEmpty()) {
             canvas.add(new Mark.Lines(new Style.Paint(Role.WRITE, Pen.OUTLINE), answers));
-            if (answers.get(0).x() < scale.x(scene.time().fromNanos())
-                    && width == StoryDiagram.WIDE
-                    && party.equals(scene.client())) {
+            if (width == StoryDiagram.WIDE && y < top + LINE + step) {
                 canvas.optionalText(
                         Lettering.of(14, false, Role.WRITE),
                         Anchor.START,
-                        scale.left(),
+                        Math.min(answers.get(0).x(), width - 70),
                         y - 13,
                         "answers");
             }
         }
-        if (party.equals(scene.client())) {
-            String length = SimTime.length(scene.time().nanos());
+        for (Interval outage : scene.outages().getOrDefault(party, List.of())) {
+            String length = SimTime.length(outage.nanos());
             drawBar(
                     new OutageBars.Bar(
-                            scene.time().fromNanos(),
-                            scene.time().toNanos(),
+                            outage.fromNanos(),
+                            outage.toNanos(),
                             Role.VIOLATION,
                             List.of("no answer for " + length, length)),
                     y);
@@ -186,10 +207,9 @@ final class OutageDiagram {
     }
 
     /** The cut lasts as long as its fault, which may be longer than the stretch. */
-    private void drawCut(OutageClaim.Sides sides) {
+    private void drawCut(RollCall.Peer peer) {
         scene.part().timeline().faults().stream()
-                .filter(strike -> strike.began().description().type() == FaultType.PARTITION
-                        && strike.overlapNanos(sides.atNanos(), sides.untilNanos()) > 0)
+                .filter(strike -> strike.began().equals(peer.fault()))
                 .findFirst()
                 .ifPresent(strike -> drawBar(
                         new OutageBars.Bar(
@@ -197,9 +217,8 @@ final class OutageDiagram {
                                 strike.toNanos(),
                                 Role.FAULT,
                                 List.of(
-                                        "network cut: "
-                                                + Counts.of(sides.near().size(), "running node")
-                                                + " above, " + sides.far().size() + " below",
+                                        "network cut between " + peer.message().from()
+                                                + " and the nodes below",
                                         "network cut")),
                         cutY));
     }

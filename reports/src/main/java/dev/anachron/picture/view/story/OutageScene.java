@@ -3,103 +3,91 @@ package dev.anachron.picture.view.story;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.Outages;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.Step;
-import dev.anachron.explain.outage.OutageStory;
-import dev.anachron.explain.outage.WaitStories;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.ArrayList;
+
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What the picture of an outage or of elections shows.
+ * What the picture of an outage, of elections or of a whole run shows.
  *
  * @param part the shard that the story is about
- * @param client null for elections
+ * @param outages the clients with a lane, and the times in which they got no answer
  */
 record OutageScene(
         Dossier part,
         List<Claim> story,
         Interval time,
-        @Nullable NodeId client,
+        Map<NodeId, List<Interval>> outages,
         List<Episode> episodes) {
 
     private static final int NODES_AT_MOST = 9;
+    private static final int CLIENTS_AT_MOST = 3;
 
     /** A numbered stretch, or the silence before an election. */
     record Episode(Interval time, List<Claim> claims, String caption) {}
 
     static Optional<OutageScene> of(Dossier run, List<Claim> story) {
-        Narrator narrator = new Narrator(run);
-        return OutageClaim.Outage.chief(story)
+        Claims all = new Claims(story);
+        return all.first(OutageClaim.Outage.class)
                 .map(outage -> new OutageScene(
                         part(run, outage.shard()),
                         story,
                         new Interval(outage.fromNanos(), outage.atNanos()),
-                        outage.client(),
-                        outage.stretches().stream()
-                                .map(one -> episode(one, outage.stretches(), narrator))
-                                .toList()))
-                .or(() -> ofElections(run, story, narrator));
+                        Map.of(
+                                outage.client(),
+                                List.of(new Interval(outage.fromNanos(), outage.atNanos()))),
+                        episodes(outage.stretches(), run)))
+                .or(() -> all.first(OutageClaim.Elections.class)
+                        .map(some -> new OutageScene(
+                                part(run, some.shard()),
+                                story,
+                                new Interval(some.fromNanos(), some.atNanos()),
+                                Map.of(),
+                                episodes(some.stretches(), run))));
     }
 
-    private static Episode episode(
-            OutageClaim.Stretch stretch, List<OutageClaim.Stretch> all, Narrator narrator) {
-        // Obstacles that stay the same are told once.
-        boolean repeats = !stretch.waits().isEmpty()
-                && all.subList(0, all.indexOf(stretch)).stream()
-                        .anyMatch(one -> OutageStory.gists(one.obstacles())
-                                .equals(OutageStory.gists(stretch.obstacles())));
-        return new Episode(
-                new Interval(stretch.atNanos(), stretch.untilNanos()),
-                stretch.claims().toList(),
-                "Here "
-                        + (repeats
-                                ? narrator.clauses(stretch.waits())
-                                : narrator.cause(List.of(stretch)).orElse(""))
-                        + ".");
+    /** It has the clients that waited longest. */
+    static OutageScene ofWholeRun(Dossier run) {
+        Map<NodeId, List<Interval>> outages = new LinkedHashMap<>();
+        Outages.of(run).byClient().entrySet().stream()
+                .sorted(Comparator.comparingLong(own -> -own.getValue().stream()
+                        .mapToLong(Interval::nanos)
+                        .max()
+                        .orElse(0)))
+                .limit(CLIENTS_AT_MOST)
+                .forEach(own -> outages.put(own.getKey(), Interval.union(own.getValue())));
+        return new OutageScene(
+                run, List.of(), new Interval(0, Math.max(1, run.endNanos())), outages, List.of());
     }
 
-    private static Optional<OutageScene> ofElections(
-            Dossier run, List<Claim> story, Narrator narrator) {
-        List<Episode> episodes = new ArrayList<>();
-        for (Claim claim : story) {
-            if (claim instanceof OutageClaim.LeaderLost lost) {
-                long sinceNanos = lost.silentNanos() > 0
-                        ? lost.atNanos() - lost.silentNanos()
-                        : lost.obstacles().stream()
-                                .mapToLong(Claim::atNanos)
-                                .reduce(lost.atNanos(), Math::min);
-                episodes.add(new Episode(
-                        new Interval(sinceNanos, lost.atNanos()),
-                        Stream.concat(Stream.of(claim), lost.obstacles().stream())
-                                .toList(),
-                        narrator.sentence(lost).text()));
-
-            } else if (claim instanceof OutageClaim.Elections all) {
-                return Optional.of(new OutageScene(
-                        part(run, all.shard()),
-                        story,
-                        new Interval(all.fromNanos(), all.atNanos()),
-                        null,
-                        episodes));
-            }
-        }
-        return Optional.empty();
+    private static List<Episode> episodes(List<OutageClaim.Stretch> stretches, Dossier run) {
+        return stretches.stream()
+                .sorted(Comparator.comparingLong(one -> one.time().fromNanos()))
+                .map(one -> new Episode(
+                        one.time(),
+                        one.claims(),
+                        new Narrator(run).paragraph(one.claims().subList(0, 1))))
+                .toList();
     }
 
     private static Dossier part(Dossier run, String shard) {
@@ -146,40 +134,52 @@ record OutageScene(
                                 FaultType.MEMBERSHIP,
                                 FaultType.REMOVAL)
                         .contains(strike.began().description().type()))
-                .filter(strike -> sides().isEmpty()
-                        || strike.began().description().type() != FaultType.PARTITION)
                 .filter(strike ->
-                        story.contains(new Step.Fault(strike.fromNanos(), strike.began())))
+                        cut().stream().noneMatch(peer -> strike.began().equals(peer.fault())))
+                .filter(strike -> story.isEmpty()
+                        || story.contains(new Step.Fault(strike.fromNanos(), strike.began())))
                 .toList();
     }
 
-    Optional<OutageClaim.Sides> sides() {
-        return claims(OutageClaim.Sides.class)
-                .max(Comparator.comparingLong(one -> one.untilNanos() - one.atNanos()));
+    /** The peers that a partition kept from the first caller who met one. */
+    List<Peer> cut() {
+        return claims(RollCall.class)
+                .map(call -> call.peers().stream()
+                        .filter(peer -> peer.fate() == RollCall.Fate.LOST
+                                && nodes().contains(peer.node())
+                                && peer.fault() != null
+                                && peer.fault().description().type() == FaultType.PARTITION)
+                        .toList())
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    List<NodeId> nodes() {
+        return part.trace().shards().all().stream()
+                .flatMap(shard -> shard.nodes().stream())
+                .toList();
     }
 
     /** The parties with a lane on one side of the cut; without a cut, none is far. */
     List<NodeId> lanes(boolean far) {
-        List<NodeId> all = WaitStories.nodes(part);
-        List<NodeId> beyond = sides().map(OutageClaim.Sides::far).orElse(List.of());
+        List<NodeId> all = nodes();
+        List<NodeId> beyond = cut().stream().map(Peer::node).toList();
         List<NodeId> named = Stream.concat(
-                        claims(Path.Repeated.class)
-                                .flatMap(
-                                        one -> Stream.concat(one.by().stream(), one.to().stream())),
+                        claims(RollCall.class)
+                                .flatMap(call -> Stream.concat(
+                                        Stream.of(call.caller()),
+                                        call.peers().stream().map(Peer::node))),
                         all.stream())
                 .filter(all::contains)
                 .distinct()
                 .limit(NODES_AT_MOST)
                 .toList();
-        Stream<NodeId> nodes =
-                all.stream().filter(node -> named.contains(node) && beyond.contains(node) == far);
-        return (far
-                        ? Stream.concat(
-                                nodes,
-                                sides().stream()
-                                        .flatMap(sides -> sides.farClients().stream())
-                                        .limit(1))
-                        : Stream.concat(Stream.ofNullable(client), nodes))
+        return Stream.concat(
+                        outages.keySet().stream().filter(client -> !far),
+                        all.stream()
+                                .filter(node ->
+                                        named.contains(node) && beyond.contains(node) == far))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
@@ -23,5 +24,10 @@ public record StoryDiagram(Drawing wide, Drawing narrow) {
                 .or(() -> LogDiagram.of(judged, story))
                 .or(() -> VersionDiagram.of(judged, story))
                 .or(() -> OutageDiagram.of(judged, story));
+    }
+
+    /** For a run without a story: when clients got answers, who led, and what was broken. */
+    public static StoryDiagram ofWholeRun(Dossier run) {
+        return OutageDiagram.of(OutageScene.ofWholeRun(run));
     }
 }

@@ -22,12 +22,14 @@ import dev.anachron.picture.view.story.VersionRow.Cell;
 import dev.anachron.picture.view.story.VersionRow.Line;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Makes a row of each claim that shows what replicas held, or why. */
 final class VersionRows {
@@ -65,7 +67,7 @@ final class VersionRows {
     /** Null for a claim that adds nothing to the picture. */
     @Nullable
     VersionRow of(Claim claim) {
-        if (claim instanceof Copy.OfVersions one) {
+        if (claim instanceof Copy.OfVersions one && !(one instanceof Copy.Overlap)) {
             return ofVersions(one);
         } else if (claim instanceof Copy.OfRequest one) {
             return ofRequest(one, one.operation());

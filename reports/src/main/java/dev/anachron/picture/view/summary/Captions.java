@@ -3,7 +3,7 @@ package dev.anachron.picture.view.summary;
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.view.chart.TitleWords;

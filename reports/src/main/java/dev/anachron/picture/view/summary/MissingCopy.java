@@ -1,6 +1,6 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.explain.Change;
+import dev.anachron.check.Change;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
 import dev.anachron.spi.Fact;

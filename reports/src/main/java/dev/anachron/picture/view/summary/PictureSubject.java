@@ -2,9 +2,7 @@ package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Counts;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.history.Operation;
 
 import java.util.List;
 
@@ -18,41 +16,26 @@ import java.util.List;
  * @param sinceNanos the beginning of the error; earlier events appear only in the strip
  * @param extent the number of errors in words, if they are counted: {@code 3 lost writes}
  * @param feats the error as actions of nodes, if it does not concern an operation
- * @param silences the times in which clients got no answer, if these are the subject
  */
 public record PictureSubject(
-        Kind kind,
-        int wrong,
-        int missed,
-        long sinceNanos,
-        String extent,
-        List<Feat> feats,
-        List<Silence> silences) {
+        Kind kind, int wrong, int missed, long sinceNanos, String extent, List<Feat> feats) {
+
     /** A run without an error. */
     public static final PictureSubject GOOD =
             new PictureSubject(Kind.NOTHING, FilmRecords.NONE, FilmRecords.NONE, 0, "");
 
     public PictureSubject {
         feats = List.copyOf(feats);
-        silences = List.copyOf(silences);
     }
 
     /** An error that concerns an operation, or none. */
     public PictureSubject(Kind kind, int wrong, int missed, long sinceNanos, String extent) {
-        this(kind, wrong, missed, sinceNanos, extent, List.of(), List.of());
+        this(kind, wrong, missed, sinceNanos, extent, List.of());
     }
 
     /** An error that the actions of nodes show. */
     public static PictureSubject of(List<Feat> feats) {
-        return new PictureSubject(
-                Kind.NOTHING, FilmRecords.NONE, FilmRecords.NONE, 0, "", feats, List.of());
-    }
-
-    /** Who led, and when clients got no answer, over the whole run. */
-    public static PictureSubject whole(boolean elections, List<Silence> silences) {
-        Kind kind = elections ? Kind.ELECTIONS : Kind.SILENCES;
-        return new PictureSubject(
-                kind, FilmRecords.NONE, FilmRecords.NONE, 0, "", List.of(), silences);
+        return new PictureSubject(Kind.NOTHING, FilmRecords.NONE, FilmRecords.NONE, 0, "", feats);
     }
 
     /** Whether it is a typical operation, without an error. */
@@ -60,18 +43,10 @@ public record PictureSubject(
         return wrong < 0 && missed >= 0;
     }
 
-    /** A read may have missed several writes. This takes the read and the write that the story tells of. */
+    /** Only the story knows which write the copy of a client lacked. */
     PictureSubject toldBy(List<Claim> story) {
         for (Claim claim : story) {
-            if (kind == Kind.OLD
-                    && claim instanceof Conclusion.Stale stale
-                    && stale.operation().isRead()) {
-                Operation write = stale.change().operation();
-                return write == null
-                        ? this
-                        : new PictureSubject(
-                                kind, stale.operation().id(), write.id(), sinceNanos, extent);
-            } else if (claim instanceof CoordinationClaim.OldCopy old) {
+            if (claim instanceof CoordinationClaim.OldCopy old) {
                 return new PictureSubject(
                         Kind.OLD, old.operation().id(), old.write().id(), sinceNanos, extent);
             }
@@ -88,13 +63,6 @@ public record PictureSubject(
      */
     public record Feat(
             long atNanos, String node, String caption, String decided, String wrong, int cause) {}
-
-    /** A time in which a client got no answer. */
-    public record Silence(String client, long fromNanos, long toNanos) {
-        long nanos() {
-            return toNanos - fromNanos;
-        }
-    }
 
     /** The ways in which an operation can be wrong. */
     public enum Kind {
@@ -122,10 +90,7 @@ public record PictureSubject(
         TWICE("already taken!", "taken twice", "taken twice"),
         /** A deletion had no effect in the end. */
         RETURNED("back again!", "deleted item back", "deleted items back"),
-        /** The question is how often leaders were elected. */
-        ELECTIONS("", "", ""),
-        /** The question is for how long clients got no answer. */
-        SILENCES("", "", ""),
+
         /** An acknowledged write is gone. */
         LOST("gone!", "lost write", "lost writes");
 
@@ -168,11 +133,6 @@ public record PictureSubject(
                 case OLD, BACK, SEVERAL, IMPOSSIBLE, APART, RETURNED -> true;
                 default -> false;
             };
-        }
-
-        /** Whether the whole run tells it better than a moment. */
-        boolean ofWholeRun() {
-            return this == ELECTIONS || this == SILENCES;
         }
     }
 }

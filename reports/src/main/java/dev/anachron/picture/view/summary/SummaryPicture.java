@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Drawing;
@@ -7,9 +8,7 @@ import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Recording;
-import dev.anachron.trace.Trace;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -39,14 +38,12 @@ public record SummaryPicture(
     public static SummaryPicture of(
             Recording recording,
             PictureSubject subject,
-            Trace trace,
+            Dossier run,
             List<Claim> story,
             boolean asked) {
         FilmRecords records = new FilmRecords(recording);
-        if (subject.kind().ofWholeRun()) {
-            return whole(records, subject, bare(records, subject, List.of(), asked));
-        }
-        KeyEvents keyEvents = KeyEvents.of(records, trace, subject.toldBy(story), story);
+
+        KeyEvents keyEvents = KeyEvents.of(records, run.trace(), subject.toldBy(story), story);
         String bare = bare(records, subject, keyEvents.calls(), asked);
         if (!keyEvents.isEmpty()) {
             LanePicture lanes = new LanePicture(records, keyEvents);
@@ -55,7 +52,7 @@ public record SummaryPicture(
         }
         return records.calls().isEmpty() && records.film().reigns().isEmpty()
                 ? new SummaryPicture("", "", bare, List.of(), Drawing.NONE)
-                : whole(records, PictureSubject.whole(false, List.of()), bare);
+                : of(recording, subject, StoryDiagram.ofWholeRun(run), asked);
     }
 
     /** The same with a diagram in place of lanes. */
@@ -75,34 +72,13 @@ public record SummaryPicture(
                 Svg.render(wide.untitled()), Svg.render(narrow.untitled()), bare, captions, wide);
     }
 
-    /** A picture without enlarged moments. */
-    private static SummaryPicture whole(FilmRecords records, PictureSubject subject, String bare) {
-        List<Drawing> drawn = new ArrayList<>();
-        List<Caption> captions = List.of();
-        for (Format format : List.of(Format.WIDE, Format.NARROW)) {
-            Canvas canvas = new Canvas();
-            double left = format.left(records);
-            RunOverview course = new RunOverview(records, subject, canvas, left, format.width());
-            captions = course.captions();
-            course.draw();
-            drawn.add(format.drawing(canvas, course.bottom() + 20, captions));
-        }
-        return rendered(drawn.get(0), drawn.get(1), bare, captions);
-    }
-
     private static String bare(
             FilmRecords records,
             PictureSubject subject,
             List<DrawnOperation> calls,
             boolean asked) {
         Canvas canvas = new Canvas();
-        new Strip(
-                        records,
-                        asked && !subject.kind().ofWholeRun() ? subject : PictureSubject.GOOD,
-                        calls,
-                        canvas,
-                        0,
-                        BARE)
+        new Strip(records, asked ? subject : PictureSubject.GOOD, calls, canvas, 0, BARE)
                 .drawBare();
         return Svg.render(
                 canvas.drawing(Styles.BARE, BARE, Strip.BARE, "", "answers over the whole run"));

@@ -74,7 +74,7 @@ final class Painted {
                     .sorted(Comparator.comparingInt(client -> near(client, judged, history)))
                     .toList();
         }
-        return judged.mostTelling().stream()
+        return judged.shown().stream()
                 .flatMap(finding -> finding.verdict().evidence().stream())
                 .filter(one -> one.operation() >= 0 && one.operation() < history.size())
                 .map(one -> history.get(one.operation()).client())

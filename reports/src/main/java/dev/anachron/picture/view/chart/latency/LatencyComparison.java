@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** The median and p99 of each kind of operation in each variant. */
 public final class LatencyComparison extends AbstractChart implements Comparison {
     /** Latencies that differ by a smaller factor are about the same. */
-    private static final double DIFFERENT = 1.25;
+    static final double DIFFERENT = 1.25;
 
     /** A title names at most this many variants in a list. */
     private static final int NAMED = 3;

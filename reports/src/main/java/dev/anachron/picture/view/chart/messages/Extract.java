@@ -38,7 +38,7 @@ record Extract(long fromNanos, long toNanos) {
     }
 
     private static Optional<Long> moment(Judged judged) {
-        return judged.mostTelling()
+        return judged.shown()
                 .map(judged::brokenNanos)
                 .or(() -> judged.run().faults().stream().findFirst().map(FaultReport::atNanos));
     }

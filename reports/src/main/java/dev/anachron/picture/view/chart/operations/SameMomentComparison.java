@@ -111,11 +111,11 @@ public final class SameMomentComparison extends AbstractChart implements Compari
 
     private static Optional<Breach> breach(Judged judged) {
         List<Operation> history = judged.run().history().operations();
-        List<Operation> proof = judged.mostTelling().map(judged::proof).orElse(List.of());
+        List<Operation> proof = judged.shown().map(judged::proof).orElse(List.of());
         if (proof.isEmpty()) {
             return Optional.empty();
         }
-        long at = judged.brokenNanos(judged.mostTelling().orElseThrow());
+        long at = judged.brokenNanos(judged.shown().orElseThrow());
         List<Breach> fitting = BEFORE_MILLIS.stream()
                 .map(before ->
                         new Breach(judged, proof, Math.max(0, at - SimTime.millis(before)), at))
@@ -163,7 +163,7 @@ public final class SameMomentComparison extends AbstractChart implements Compari
      */
     private static SortedSet<Integer> old(Judged judged) {
         SortedSet<Integer> old = OperationsChart.stale(judged);
-        judged.mostTelling()
+        judged.shown()
                 .flatMap(judged::wrong)
                 .filter(Operation::isRead)
                 .ifPresent(read -> old.add(read.id()));

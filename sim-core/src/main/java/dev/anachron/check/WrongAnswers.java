@@ -1,0 +1,220 @@
+package dev.anachron.check;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.Violation.WrongAnswer;
+import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.observed.ObservedStaleness;
+import dev.anachron.check.order.Effect;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.staleness.CommitTimes;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the change that an answer should have shown. */
+public final class WrongAnswers {
+    private WrongAnswers() {}
+
+    /**
+     * Prefers a change that the verdict names, then one that an earlier read had shown, then any that was committed.
+     *
+     * @param blamed the operations of the verdict
+     */
+    public static WrongAnswer of(Operation answer, List<Operation> blamed, Dossier part) {
+        History history = part.history();
+        WriteOrder order = WriteOrder.of(part);
+        List<CommitTimes.Commit> missed =
+                answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
+        // A sum does not tell which addition it lacks, unless it lacks all.
+        Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part)
+                .filter(one ->
+                        !(one.command() instanceof Command.Add) || Operations.sum(answer) == 0);
+        List<Operation> earlier = blamed.stream()
+                .filter(one -> one.ok()
+                        && one.precedes(answer)
+                        && one.command().key().equals(answer.command().key()))
+                .toList();
+        Operation before = earlier.stream()
+                .filter(Operation::isRead)
+                .reduce((one, later) -> later)
+                .orElse(null);
+        Value dropped = before == null ? null : dropped(before, answer, history);
+        boolean older = before != null
+                && (order.precedes(order.seen(answer), before.version())
+                        || before.client().equals(before.servedBy()))
+                && !before.value().equals(answer.value());
+        boolean wentBack = before != null && !before.value().equals(answer.value());
+        Optional<Operation> named = earlier.stream()
+                .filter(one -> !one.isRead()
+                        && !one.version().equals(Version.NONE)
+                        && lacks(answer, one, missed, earlier, part)
+                        && isCounted(answer, one, part))
+                .findFirst();
+        if (named.isEmpty()
+                && before != null
+                && wentBack
+                && (older || dropped != null || (missed.isEmpty() && observed.isEmpty()))) {
+            return new WrongAnswer(
+                    answer,
+                    shownBy(before, dropped, history, order),
+                    before.returnedNanos(),
+                    before,
+                    older,
+                    dropped,
+                    blamed);
+        }
+        Optional<Operation> acknowledged = named.or(() -> missed.stream()
+                        .flatMap(commit ->
+                                writer(commit.entry(), commit.command(), history).stream())
+                        .filter(one -> one.precedes(answer))
+                        .findFirst())
+                .or(() -> observed);
+        if (acknowledged.isPresent()) {
+            Operation write = acknowledged.get();
+            Change change = Change.of(write);
+            boolean own = older && before != null && before.client().equals(answer.client());
+            return new WrongAnswer(
+                    answer,
+                    change,
+                    write.returnedNanos(),
+                    own ? before : null,
+                    own,
+                    item(write.command()),
+                    blamed);
+        }
+        if (!missed.isEmpty()) {
+            CommitTimes.Commit commit = missed.get(0);
+            Change change = new Change(commit.entry(), commit.command(), null);
+            return new WrongAnswer(
+                    answer, change, commit.atNanos(), null, false, item(commit.command()), blamed);
+        }
+        Value item = blamed.stream()
+                .map(one -> item(one.command()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        return new WrongAnswer(answer, null, 0, null, false, item, blamed);
+    }
+
+    /** Whether the measured staleness of a read reaches back to a change. A story must not claim more. */
+    private static boolean isCounted(Operation answer, Operation change, Dossier part) {
+        return !answer.isRead()
+                || Staleness.of(part).stream()
+                        .anyMatch(one -> one.read().id() == answer.id()
+                                && one.stale()
+                                && one.staleNanos()
+                                        >= answer.invokedNanos() - change.returnedNanos());
+    }
+
+    /** Whether an answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */
+    private static boolean lacks(
+            Operation answer,
+            Operation change,
+            List<CommitTimes.Commit> missed,
+            List<Operation> earlier,
+            Dossier part) {
+        Command command = change.command();
+        if (command instanceof Command.Insert insert) {
+            return !Value.items(answer.value()).contains(insert.item())
+                    && !wasRemoved(insert.item(), answer, part.history());
+        } else if (command instanceof Command.Remove remove) {
+            return Value.items(answer.value()).contains(remove.item());
+        } else if (command instanceof Command.Append append) {
+            return !Value.hasAppended(answer.value(), append.item());
+        } else if (answer.value().equals(Effect.of(change))
+                || answer.value() instanceof Value.Siblings) {
+            return false;
+        }
+        // Clients know that a write is newer than a value which one of them had got before it
+        // began.
+        boolean overwrote = command instanceof Command.Write
+                && earlier.stream()
+                        .anyMatch(one ->
+                                one.version().equals(answer.version()) && one.precedes(change));
+        WriteOrder order = WriteOrder.of(part);
+        return overwrote
+                || missed.stream().anyMatch(commit -> commit.entry().equals(change.version()))
+                || Durability.lost(part).contains(change)
+                || order.precedes(
+                        answer.isRead() ? order.seen(answer) : answer.version(), change.version());
+    }
+
+    private static boolean wasRemoved(Value item, Operation read, History history) {
+        Command removal = new Command.Remove(read.command().key(), item);
+        return history.operations().stream()
+                .anyMatch(one ->
+                        one.command().equals(removal) && one.invokedNanos() < read.returnedNanos());
+    }
+
+    /** An item that an earlier read had and a later one lacks, although nobody removed it. */
+    private static @Nullable Value dropped(Operation before, Operation read, History history) {
+        Set<Value> kept = new LinkedHashSet<>(Value.items(read.value()));
+        return Value.items(before.value()).stream()
+                .filter(item -> !kept.contains(item) && !wasRemoved(item, read, history))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The change that put an item into what a read returned, or else the one that made its version. */
+    private static @Nullable Change shownBy(
+            Operation read, @Nullable Value item, History history, WriteOrder order) {
+        Optional<Operation> inserted = history.operations().stream()
+                .filter(one -> one.ok()
+                        && item != null
+                        && item.equals(item(one.command()))
+                        && one.command().key().equals(read.command().key()))
+                .findFirst();
+        WriteOrder.Write write = order.find(read.version());
+        Command command = write == null ? null : write.command();
+        return inserted.or(() -> writer(read.version(), command, history)
+                        .filter(one -> one.command().key().equals(read.command().key())))
+                .map(Change::of)
+                .orElse(
+                        read.version().equals(Version.NONE)
+                                ? null
+                                : new Change(read.version(), command, null));
+    }
+
+    private static Optional<Operation> writer(
+            Version version, @Nullable Command command, History history) {
+        return history.operations().stream()
+                .filter(one -> one.ok()
+                        && !one.isRead()
+                        && one.version().equals(version)
+                        && !version.equals(Version.NONE)
+                        && !one.value().equals(Value.of(false)))
+                .filter(one -> command == null || one.command().equals(command))
+                .findFirst();
+    }
+
+    private static @Nullable Value item(Command command) {
+        return command instanceof Command.Insert insert
+                ? insert.item()
+                : command instanceof Command.Remove remove ? remove.item() : null;
+    }
+
+    /** Whether a read of a register returned a value that no client had asked to write. */
+    public static boolean isUnwritten(Operation read, History history) {
+        List<Command> changes = history.operations().stream()
+                .map(Operation::command)
+                .filter(command -> !command.readsOnly()
+                        && command.key().equals(read.command().key()))
+                .toList();
+        return read.isRead()
+                && !read.value().equals(Value.NIL)
+                && !(read.value() instanceof Value.Siblings)
+                && changes.stream()
+                        .allMatch(change -> change instanceof Command.Write write
+                                && !write.value().equals(read.value()));
+    }
+}

@@ -1,0 +1,197 @@
+package dev.anachron.check.lost;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.Operations;
+import dev.anachron.check.order.Effect;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * A final read of an object, or without any its last read, with the changes that it should show.
+ *
+ * @param changes those that added something or removed it
+ * @param overwrites those that may have replaced the whole object before the read returned
+ */
+public record LastRead(Operation read, List<Operation> changes, List<Operation> overwrites) {
+    private static final Question<List<LastRead>> QUESTION = run -> run.byObject().stream()
+            .flatMap(object -> find(object, run.history()))
+            .toList();
+
+    /** The one choice of the reads by which losses are judged and counted. */
+    public static List<LastRead> of(Dossier run) {
+        return run.answer(QUESTION);
+    }
+
+    private static Stream<LastRead> find(History object, History whole) {
+        List<Operation> reads = new ArrayList<>();
+        List<Operation> changes = new ArrayList<>();
+        List<Operation> overwrites = new ArrayList<>();
+        for (Operation one : object.operations()) {
+            if (one.ok() && one.isRead()) {
+                if (!reads.isEmpty() && !whole.isFinal(reads.get(0))) {
+                    reads.clear();
+                }
+                reads.add(one);
+            } else if (isPartial(one.command())) {
+                changes.add(one);
+            } else if (one.outcome() != Outcome.FAIL && Effect.of(one) != null) {
+                overwrites.add(one);
+            }
+        }
+        // An insertion into a counter replaces its sum, so such an object is neither a counter nor
+        // a set.
+        if (changes.stream()
+                        .map(one -> one.command() instanceof Command.Remove
+                                ? Command.Insert.class
+                                : one.command().getClass())
+                        .distinct()
+                        .count()
+                > 1) {
+            changes.clear();
+            overwrites.clear();
+        }
+        return reads.stream()
+                .map(read -> new LastRead(
+                        read,
+                        changes,
+                        overwrites.stream().filter(one -> !read.precedes(one)).toList()));
+    }
+
+    private static boolean isPartial(Command command) {
+        return command instanceof Command.Add
+                || command instanceof Command.Append
+                || command instanceof Command.Insert
+                || command instanceof Command.Remove;
+    }
+
+    /** The changes that were acknowledged before the read was called, and that nothing can have overwritten. */
+    private Stream<Operation> done() {
+        return changes.stream()
+                .filter(change -> change.ok()
+                        && change.precedes(read)
+                        && overwrites.stream().allMatch(overwrite -> overwrite.precedes(change)));
+    }
+
+    /** The changes that may have taken effect before the read returned, and that nothing has certainly overwritten. */
+    private Stream<Operation> perhapsDone() {
+        return changes.stream()
+                .filter(change -> change.outcome() != Outcome.FAIL
+                        && !read.precedes(change)
+                        && !isReplaced(change));
+    }
+
+    private boolean isReplaced(Operation change) {
+        return overwrites.stream()
+                .anyMatch(later -> later.ok() && change.precedes(later) && later.precedes(read));
+    }
+
+    /** The acknowledged changes that it lacks. A sum does not tell which, so its last addition represents them. */
+    Stream<Operation> lacked() {
+        if (isCounter()) {
+            return done()
+                    .filter(one -> Operations.delta(one) > 0)
+                    .reduce((one, later) -> later)
+                    .filter(one -> shortfall() > 0)
+                    .stream();
+        } else if (!changes.isEmpty()) {
+            return done().filter(this::lacksItem);
+        }
+        List<Value> values = read.value() instanceof Value.Siblings siblings
+                ? siblings.values()
+                : List.of(read.value());
+        return overwrites.stream()
+                .filter(one -> one.ok() && one.precedes(read))
+                .max(Comparator.comparingLong(Operation::invokedNanos))
+                .filter(latest -> overwrites.stream()
+                        .noneMatch(one -> !one.precedes(latest) && values.contains(Effect.of(one))))
+                .stream();
+    }
+
+    boolean lacksItem(Operation change) {
+        if (change.command() instanceof Command.Append append) {
+            return !Value.hasAppended(read.value(), append.item());
+        }
+        return change.command() instanceof Command.Insert insert
+                && !has(insert.item())
+                && perhapsDone()
+                        .noneMatch(other -> other.command() instanceof Command.Remove remove
+                                && remove.item().equals(insert.item()));
+    }
+
+    /** The acknowledged removals whose items are back. */
+    public Stream<Operation> undoneRemovals() {
+        return done().filter(change -> change.command() instanceof Command.Remove remove
+                && has(remove.item())
+                && perhapsDone()
+                        .noneMatch(other -> other.command() instanceof Command.Insert insert
+                                && insert.item().equals(remove.item())
+                                && !other.precedes(change)));
+    }
+
+    private boolean has(Value item) {
+        return Value.Items.of(read.value()).has(item);
+    }
+
+    public boolean isCounter() {
+        return !changes.isEmpty() && changes.get(0).command() instanceof Command.Add;
+    }
+
+    /** By how much a counter is below its least possible sum. */
+    public long shortfall() {
+        return beyond(-1);
+    }
+
+    /** By how much a counter is above its greatest possible sum. */
+    public long surplus() {
+        return beyond(1);
+    }
+
+    /** The sum starts from any write that no later one has certainly replaced. */
+    private long beyond(int sign) {
+        if (!isCounter()) {
+            return 0;
+        }
+        boolean unwritten = overwrites.stream().noneMatch(one -> one.ok() && one.precedes(read));
+        long start = overwrites.stream()
+                .filter(one -> !isReplaced(one))
+                .mapToLong(one -> sign * number(Effect.of(one)))
+                .reduce(unwritten ? 0 : Long.MIN_VALUE, Math::max);
+        long most = start
+                + perhapsDone()
+                        .mapToLong(one -> Math.max(0, sign * ((Command.Add) one.command()).delta()))
+                        .sum()
+                + done().mapToLong(one -> Math.min(0, sign * ((Command.Add) one.command()).delta()))
+                        .sum();
+        return Math.max(0, sign * number(read.value()) - most);
+    }
+
+    private static long number(@Nullable Value value) {
+        return value instanceof Value.Int known ? known.number() : 0;
+    }
+
+    /** Each counter counts by its worst read, so that the order of the replicas does not matter; {@code NaN} if none was read. */
+    public static double sumOfCounters(Dossier run, ToLongFunction<LastRead> number) {
+        Map<String, Long> worst = new LinkedHashMap<>();
+        of(run).stream()
+                .filter(LastRead::isCounter)
+                .forEach(last -> worst.merge(
+                        last.read.command().key(), number.applyAsLong(last), Math::max));
+        return worst.isEmpty()
+                ? Double.NaN
+                : worst.values().stream().mapToLong(Long::longValue).sum();
+    }
+}

@@ -1,0 +1,219 @@
+package dev.anachron.explain;
+
+import dev.anachron.explain.OutageClaim.Stretch;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.internal.TransactionStep;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Selects the claims of a story for the first screen. It adds no word, so the audit of the story covers it. */
+public final class ShortAnswer {
+    private static final int REASONS_AT_MOST = 3;
+
+    private static final List<Class<?>> CONCLUSIONS = List.of(
+            Conclusion.class,
+            ConsensusClaim.Disagreed.class,
+            ConsensusClaim.RuleBroken.class,
+            OutageClaim.Outage.class,
+            OutageClaim.Elections.class,
+            NodeClaim.Misordered.class,
+            NodeClaim.SameId.class,
+            NodeClaim.Lagging.class,
+            CoordinationClaim.Forgotten.class,
+            CoordinationClaim.EndedEarly.class,
+            CoordinationClaim.OldCopy.class,
+            CoordinationClaim.Herd.class,
+            TransactionClaim.NoSerialOrder.class,
+            TransactionClaim.DirtyRead.class,
+            TransactionClaim.Forgotten.class,
+            TransactionClaim.CommittedTwice.class,
+            TransactionClaim.Unvoted.class,
+            TransactionClaim.Deadlock.class,
+            TransactionClaim.Blocked.class,
+            TransactionClaim.OwnWait.class);
+
+    /**
+     * The kinds of claims that show a mechanism, each followed by those that complete it. A decision comes before a loss, and a
+     * loss before the lack that follows it. A kind that is listed twice is told twice.
+     */
+    private static final List<List<Class<?>>> MECHANISMS = List.of(
+            List.of(
+                    GeneralsClaim.Decided.class,
+                    GeneralsClaim.Traitors.class,
+                    GeneralsClaim.Passed.class,
+                    GeneralsClaim.Decided.class),
+            List.of(CoordinationClaim.WrongRelease.class, Step.TakenLate.class),
+            List.of(
+                    Step.SentUnderLock.class,
+                    Copy.ClockError.class,
+                    Step.Stated.class,
+                    Copy.Rule.class,
+                    Step.TakenLate.class),
+            List.of(CoordinationClaim.SecondNode.class),
+            List.of(CoordinationClaim.NotDeleted.class),
+            List.of(CoordinationClaim.SilentOwner.class),
+            List.of(CoordinationClaim.Unlisted.class, Step.Holder.class),
+            List.of(Step.Informed.class, Step.Informed.class),
+            List.of(NodeClaim.Loop.class),
+            List.of(NodeClaim.Unread.class),
+            List.of(TransactionClaim.SkewedSnapshot.class),
+            List.of(TransactionClaim.SplitSnapshot.class),
+            List.of(TransactionClaim.Missed.class, TransactionClaim.Unchecked.class),
+            List.of(TransactionClaim.Blocked.class, TransactionClaim.Undelivered.class),
+            List.of(TransactionClaim.Undelivered.class),
+            List.of(ConsensusClaim.Forgot.class),
+            List.of(ConsensusClaim.VotedTwice.class),
+            List.of(ConsensusClaim.VotedForOlderLog.class),
+            List.of(ConsensusClaim.Miscounted.class),
+            List.of(ConsensusClaim.Removed.class),
+            List.of(ConsensusClaim.Kept.class),
+            List.of(ConsensusClaim.BrokePromise.class),
+            List.of(ConsensusClaim.Restored.class),
+            List.of(ConsensusClaim.OutOfOrder.class),
+            List.of(ConsensusClaim.Misplaced.class),
+            List.of(ConsensusClaim.PassedOver.class),
+            List.of(ConsensusClaim.Unready.class),
+            List.of(ConsensusClaim.SameBallot.class),
+            List.of(ConsensusClaim.Reported.class, ConsensusClaim.Proposed.class, Copy.Rule.class),
+            List.of(ConsensusClaim.Members.class, ConsensusClaim.Members.class, Copy.Rule.class),
+            List.of(
+                    ConsensusClaim.Quorum.class,
+                    Copy.Rule.class,
+                    ConsensusClaim.Quorum.class,
+                    ConsensusClaim.Proposed.class),
+            List.of(ConsensusClaim.Committed.class, Copy.Rule.class, ConsensusClaim.Elected.class),
+            List.of(ConsensusClaim.Elected.class, ConsensusClaim.Elected.class, Copy.Rule.class),
+            List.of(
+                    Copy.Executed.class,
+                    Copy.Retried.class,
+                    Path.Messages.class,
+                    Step.Disturbed.class),
+            List.of(Copy.Believed.class, Copy.Contradicted.class),
+            List.of(Copy.KeptLast.class, Copy.KeptLast.class),
+            List.of(Copy.Outnumbered.class, Copy.Stamped.class, Copy.Stamped.class),
+            List.of(Copy.Unflushed.class, Copy.Confirmed.class),
+            List.of(Copy.Replaced.class, Copy.Gone.class, Copy.Stamped.class, Copy.Stamped.class),
+            List.of(Copy.Decided.class, Copy.Merged.class),
+            List.of(Copy.Merged.class),
+            List.of(Copy.HintDiscarded.class, Copy.Confirmed.class),
+            List.of(
+                    Step.Unaware.class,
+                    Copy.ClockError.class,
+                    Step.Answered.class,
+                    Path.Messages.class),
+            List.of(Copy.LedOn.class, Path.Refused.class),
+            List.of(Copy.Unsaved.class),
+            List.of(
+                    Copy.ElectedWithout.class,
+                    Copy.Rule.class,
+                    Copy.Rule.class,
+                    Path.Refused.class,
+                    Copy.Holders.class),
+            List.of(Copy.Gone.class, Copy.Older.class, Step.Outdated.class, Copy.Rule.class),
+            List.of(Copy.InPlace.class),
+            List.of(
+                    Copy.Overlap.class,
+                    Path.Refused.class,
+                    Step.Stated.class,
+                    Copy.Confirmed.class,
+                    Path.Messages.class),
+            List.of(
+                    Copy.Heard.class,
+                    Copy.Confirmed.class,
+                    Path.Refused.class,
+                    Step.Stated.class,
+                    Copy.Holders.class,
+                    Path.Messages.class),
+            List.of(Step.ForeignMarker.class),
+            List.of(Copy.Behind.class, Copy.Rule.class, Copy.ClockError.class, Path.Messages.class),
+            List.of(
+                    Copy.Lacked.class,
+                    Copy.Lacked.class,
+                    Copy.Rule.class,
+                    Copy.Older.class,
+                    Path.Messages.class),
+            List.of(Step.Belated.class),
+            List.of(NodeClaim.Unreached.class, Path.Messages.class),
+            List.of(NodeClaim.Refusal.class),
+            List.of(Path.Messages.class, Copy.Holders.class, Copy.Rule.class),
+            List.of(Step.Disturbed.class, Copy.Stamped.class),
+            List.of(Copy.Rule.class),
+            List.of(Step.Woken.class),
+            List.of(Step.Seen.class, Step.Seen.class, Step.Answered.class));
+
+    private ShortAnswer() {}
+
+    /** Whether a claim follows from the steps before it. */
+    public static boolean concludes(Claim claim) {
+        return !claim.isBesideStory()
+                && !(claim instanceof Conclusion.Stormed)
+                && CONCLUSIONS.stream().anyMatch(kind -> kind.isInstance(claim));
+    }
+
+    /** The last conclusion, or the step that a story without one is about. */
+    public static Optional<Claim> outcome(List<Claim> story) {
+        return story.stream()
+                .filter(ShortAnswer::concludes)
+                .reduce((one, later) -> later)
+                .or(() -> story.stream()
+                        .filter(one -> one instanceof Conclusion.Stormed
+                                || one instanceof NodeClaim.Threw
+                                || one instanceof NodeClaim.Traffic
+                                || one instanceof NodeClaim.Refusal
+                                || (one instanceof TransactionClaim.Took took
+                                        && took.entry().is(TransactionStep.Aborted.class)))
+                        .findFirst());
+    }
+
+    /** In the order of the story. */
+    public static List<Claim> reasons(List<Claim> story) {
+        List<Claim> rest = new ArrayList<>(story);
+        outcome(story).ifPresent(rest::remove);
+        // Of the plain facts, only the end of a lease and a change of the ring show a mechanism.
+        rest.removeIf(one -> one instanceof Step.Stated told
+                && !(told.noted().fact() instanceof Fact.Ring)
+                && !(told.noted().fact() instanceof Fact.Lease lease
+                        && lease.change() == Fact.Lease.Change.EXPIRED));
+        Claims steps = new Claims(rest);
+        List<Claim> selected = new ArrayList<>();
+        for (Class<?> kind : MECHANISMS.stream()
+                .filter(kinds -> steps.has(kinds.get(0)))
+                .findFirst()
+                .orElse(List.of())) {
+            steps.last(kind).map(Claim.class::cast).filter(rest::remove).ifPresent(selected::add);
+        }
+        outcome(story)
+                .filter(end -> selected.isEmpty()
+                        || (end instanceof OutageClaim
+                                && !(selected.get(0) instanceof CoordinationClaim)))
+                .ifPresent(end -> {
+                    selected.clear();
+                    selected.addAll(ofWait(end, steps));
+                });
+        return story.stream()
+                .filter(selected.stream().limit(REASONS_AT_MOST).toList()::contains)
+                .toList();
+    }
+
+    private static List<Claim> ofWait(Claim end, Claims steps) {
+        List<Stretch> stretches = end instanceof OutageClaim.Elections all
+                ? all.stretches()
+                : end instanceof OutageClaim.Outage outage ? outage.stretches() : List.of();
+        List<Claim> own = stretches.isEmpty() ? List.of() : stretches.get(0).claims();
+        if (own.isEmpty() || end instanceof OutageClaim.Elections) {
+            return own;
+        } else if (own.get(0) instanceof RollCall call && call.tooFew()) {
+            return List.of(call);
+        }
+        return steps.has(OutageClaim.Candidacies.class) && steps.has(Path.Refused.class)
+                ? Stream.concat(
+                                steps.all(OutageClaim.Candidacies.class),
+                                steps.all(Path.Refused.class).map(Claim.class::cast))
+                        .toList()
+                : Stream.concat(own.stream().limit(2), steps.all(OutageClaim.TimedOut.class))
+                        .toList();
+    }
+}

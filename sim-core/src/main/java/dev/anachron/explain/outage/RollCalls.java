@@ -1,0 +1,242 @@
+package dev.anachron.explain.outage;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.RollCall.Fate;
+import dev.anachron.explain.RollCall.Peer;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+import dev.anachron.trace.CriticalPaths;
+import dev.anachron.trace.CriticalPaths.Part;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Follows some messages of one caller, and their answers, by the ids of messages, inputs and requests. */
+final class RollCalls {
+    private final StoryBuilder story;
+    private final NodeId caller;
+    private final Interval time;
+    private final CriticalPaths paths;
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<Long, Call> underWay = new TreeMap<>();
+    private final Map<Integer, Call> byInput = new TreeMap<>();
+    private final Map<List<Object>, Call> byRequest = new LinkedHashMap<>();
+
+    /** By peer, when it last sent the caller something in this time. */
+    private final Map<NodeId, Long> lastSentNanos = new TreeMap<>();
+
+    private static final class Call {
+        final Sent sent;
+
+        @Nullable
+        Delivered handled;
+
+        @Nullable
+        Sent reply;
+
+        @Nullable
+        Dropped dropped;
+
+        @Nullable
+        Disturbance disturbance;
+
+        boolean answered;
+
+        /** Set once it, its handler or its answer has turned out to be late. */
+        @Nullable
+        Part delay;
+
+        Call(Sent sent) {
+            this.sent = sent;
+        }
+    }
+
+    /** Reads the trace, and follows the wanted ones of the messages that the caller sent in this time. */
+    RollCalls(StoryBuilder story, NodeId caller, Interval time, Predicate<Sent> wanted) {
+        this.story = story;
+        this.caller = caller;
+        this.time = time;
+        this.paths = new CriticalPaths(story.timeline());
+        for (TraceEvent event : story.trace().events()) {
+            if (event.atNanos() > time.toNanos() && underWay.isEmpty() && byInput.isEmpty()) {
+                break;
+            } else if (event.atNanos() >= time.fromNanos()) {
+                paths.take(event);
+                take(event);
+                if (event instanceof Sent sent
+                        && sent.from().equals(caller)
+                        && !sent.to().equals(caller)
+                        && sent.atNanos() < time.toNanos()
+                        && wanted.test(sent)) {
+                    follow(sent);
+                }
+            }
+        }
+    }
+
+    private void follow(Sent sent) {
+        Call call = new Call(sent);
+        calls.add(call);
+        underWay.put(sent.id(), call);
+        if (sent.message() instanceof Request request && request.client().equals(caller)) {
+            byRequest.put(List.of(sent.to(), request.serial(), request.attempt()), call);
+        }
+    }
+
+    private void take(TraceEvent event) {
+        if (event instanceof Dropped dropped && underWay.containsKey(dropped.id())) {
+            Call call = underWay.remove(dropped.id());
+            call.dropped = dropped;
+            call.disturbance = dropped.disturbance();
+        } else if (event instanceof Delivered got && underWay.containsKey(got.id())) {
+            Call call = underWay.remove(got.id());
+            call.disturbance = got.disturbance() == null ? call.disturbance : got.disturbance();
+            if (call.handled == null) {
+                call.handled = got;
+                byInput.put(got.number(), call);
+            } else {
+                call.answered = got.atNanos() <= time.toNanos();
+            }
+            noteDelay(call, got);
+        } else if (!(event instanceof Input)) {
+            Call call = byInput.get(event.cause());
+            if (call != null && call.delay == null && call.reply == null) {
+                noteDelay(call, event);
+            }
+            if (event instanceof Sent sent && sent.to().equals(caller)) {
+                takeReply(sent, call);
+            }
+        }
+    }
+
+    private void takeReply(Sent sent, @Nullable Call byCause) {
+        Response response = response(sent);
+        boolean inTime = sent.atNanos() <= time.toNanos();
+        Call call = response == null || byRequest.isEmpty()
+                ? byCause
+                : byRequest.get(
+                        List.<Object>of(sent.from(), response.serial(), response.attempt()));
+        if (inTime) {
+            lastSentNanos.put(sent.from(), sent.atNanos());
+        }
+        if (call != null
+                && call.reply == null
+                && call.handled != null
+                && (inTime || call.equals(byCause))) {
+            call.reply = sent;
+            byInput.remove(call.handled.number());
+            underWay.put(sent.id(), call);
+        }
+    }
+
+    private void noteDelay(Call call, TraceEvent event) {
+        if (event.atNanos() > time.toNanos()) {
+            call.delay = paths.before(event, call.sent.atNanos()).get(0);
+        }
+    }
+
+    private static @Nullable Response response(Sent sent) {
+        return sent.message() instanceof Routed routed
+                ? routed.response()
+                : sent.message() instanceof Response response ? response : null;
+    }
+
+    /** Each peer with the message that came furthest. */
+    List<Peer> peers() {
+        Map<Integer, String> refusals = new TreeMap<>();
+        Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
+                .filter(one -> one.kind() == Reason.Kind.REFUSES && one.party().equals(caller))
+                .forEach(one -> refusals.put(one.cause(), one.why()));
+        Map<NodeId, Peer> peers = new TreeMap<>();
+        calls.forEach(call -> peers.merge(
+                call.sent.to(),
+                peer(call, refusals),
+                (one, later) -> later.fate().compareTo(one.fate()) > 0 ? later : one));
+        return List.copyOf(peers.values());
+    }
+
+    private Peer peer(Call call, Map<Integer, String> refusals) {
+        String why = call.handled == null
+                ? ""
+                : refusals.getOrDefault(
+                        call.reply == null ? call.handled.number() : call.reply.cause(), "");
+        Response answer = call.reply == null ? null : response(call.reply);
+        Fate fate = fate(
+                call, !why.isEmpty() || (answer != null && !(answer instanceof Response.Done)));
+        Disturbance disturbance = call.disturbance != null
+                ? call.disturbance
+                : story.trace().aftermath().underWay().get(call.sent.id());
+        boolean refused = fate == Fate.REFUSED;
+        return new Peer(
+                call.sent,
+                fate,
+                disturbance == null || fate == Fate.ANSWERED || fate == Fate.RECEIVED
+                        ? null
+                        : story.strike(disturbance.fault()),
+                refused ? why : "",
+                refused ? answer : null,
+                fate == Fate.LATE ? call.delay : null);
+    }
+
+    private Fate fate(Call call, boolean refused) {
+        boolean replied = call.reply != null && call.reply.atNanos() <= time.toNanos();
+        Span<ProcessChanged> stop = story.timeline().stop(call.sent.to(), time.toNanos() - 1);
+        if (call.answered) {
+            return refused ? Fate.REFUSED : Fate.ANSWERED;
+        } else if (call.dropped != null && replied) {
+            return Fate.ANSWER_LOST;
+        } else if (call.dropped != null && call.handled == null) {
+            return switch (call.dropped.disturbance().effect()) {
+                case RECEIVER_DOWN -> Fate.DOWN;
+                case QUEUE_FULL -> Fate.QUEUE_FULL;
+                default -> Fate.LOST;
+            };
+        } else if (stop != null && !replied) {
+            return stop.began().change() == ProcessChanged.Change.PAUSED ? Fate.PAUSED : Fate.DOWN;
+        } else if (call.delay != null) {
+            return Fate.LATE;
+        } else if (call.handled == null) {
+            return Fate.UNDER_WAY;
+        } else if (refused) {
+            return Fate.REFUSED;
+        }
+        return lastSentNanos.getOrDefault(call.sent.to(), -1L) < call.handled.atNanos()
+                ? Fate.SILENT
+                : Fate.RECEIVED;
+    }
+
+    /** The first message of a leader to each other node in this time. */
+    static RollCall ofLeader(
+            StoryBuilder story, NodeId leader, Interval time, List<NodeId> others) {
+        Set<NodeId> unasked = new TreeSet<>(others);
+        return new RollCall(
+                time.fromNanos(),
+                time.toNanos(),
+                leader,
+                "",
+                new RollCalls(story, leader, time, sent -> unasked.remove(sent.to())).peers(),
+                false);
+    }
+}

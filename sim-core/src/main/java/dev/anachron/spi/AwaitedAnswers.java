@@ -1,0 +1,18 @@
+package dev.anachron.spi;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+
+import java.util.function.IntSupplier;
+
+/**
+ * A reason for {@link Outbox#waits} with a number, so that a story can say whether too few nodes answered.
+ *
+ * @param needed how many other nodes must answer at least; it is asked when the node begins to wait
+ */
+public record AwaitedAnswers(IntSupplier needed, Described what) implements Described {
+    @Override
+    public void describe(Description to) {
+        what.describe(to);
+    }
+}

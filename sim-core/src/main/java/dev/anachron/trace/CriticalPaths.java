@@ -1,0 +1,216 @@
+package dev.anachron.trace;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.CausalGraph.Link;
+import dev.anachron.trace.TraceEvent.Completed;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Saved;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Divides the time up to an event by walking back along its causes. The parts add up exactly, for any protocol. */
+public final class CriticalPaths {
+    /** Of each node; older flushes count as work or as an ordinary queue. */
+    private static final int FLUSHES_AT_MOST = 100_000;
+
+    /** What the time went to. */
+    public enum Kind {
+        NETWORK,
+        /** An input waited while its node worked on others. */
+        QUEUE,
+        /** An input waited while its node wrote for others. */
+        DISK_QUEUE,
+        WORK,
+        DISK,
+        PAUSE,
+        TIMER,
+        /** The path leads back to the start of a node, or further than is remembered. */
+        OTHER
+    }
+
+    /**
+     * All the time of one kind at one place.
+     *
+     * @param parties a node or client, or the two ends of a link
+     * @param names those of the messages or timers
+     */
+    public record Part(Kind kind, List<NodeId> parties, List<String> names, long nanos) {}
+
+    /** @param totalNanos with all earlier flushes of its node */
+    private record Flush(long nanos, long totalNanos) {}
+
+    private final ClusterTimeline timeline;
+    private final CausalGraph graph = new CausalGraph();
+
+    /** By input, when its handler was done. */
+    private final Map<Integer, Long> doneNanos = CausalGraph.recent();
+
+    /** By node and by their ends. */
+    private final Map<NodeId, NavigableMap<Long, Flush>> flushes = new LinkedHashMap<>();
+
+    public CriticalPaths(ClusterTimeline timeline) {
+        this.timeline = timeline;
+    }
+
+    /** Reads a trace once, and passes on the parts of each of these operations, which are given by number and invocation. */
+    public static void of(
+            Trace trace,
+            ClusterTimeline timeline,
+            Map<Integer, Long> invokedNanos,
+            BiConsumer<Integer, List<Part>> found) {
+        CriticalPaths paths = new CriticalPaths(timeline);
+        int left = invokedNanos.size();
+        for (Iterator<TraceEvent> events = trace.events().iterator();
+                left > 0 && events.hasNext(); ) {
+            TraceEvent event = events.next();
+            paths.take(event);
+            if (event instanceof Completed end && invokedNanos.containsKey(end.operation())) {
+                found.accept(
+                        end.operation(),
+                        paths.before(end, invokedNanos.getOrDefault(end.operation(), 0L)));
+                left--;
+            }
+        }
+    }
+
+    /** Takes the next event of the trace. */
+    public void take(TraceEvent event) {
+        graph.add(event);
+        if (!(event instanceof Input)) {
+            doneNanos.putIfAbsent(event.cause(), event.atNanos());
+        }
+        if (event instanceof Saved saved && saved.flushNanos() > 0) {
+            NavigableMap<Long, Flush> own =
+                    flushes.computeIfAbsent(saved.node(), unused -> new TreeMap<>());
+            own.putIfAbsent(
+                    saved.atNanos(),
+                    new Flush(
+                            saved.flushNanos(),
+                            flushedNanos(saved.node(), SimTime.NEVER) + saved.flushNanos()));
+            if (own.size() > FLUSHES_AT_MOST) {
+                own.pollFirstEntry();
+            }
+        }
+    }
+
+    /** The parts of the time from a moment to the event that was just taken, the longest first. */
+    public List<Part> before(TraceEvent event, long sinceNanos) {
+        Walk walk = new Walk(sinceNanos, event.atNanos());
+        Link link = graph.link(event instanceof Input input ? input.number() : event.cause());
+        while (link != null && walk.nowNanos > sinceNanos) {
+            link = walk.through(link);
+        }
+        walk.back(sinceNanos, Kind.OTHER, List.of(), "");
+        return walk.parts.values().stream()
+                .sorted(Comparator.comparingLong(part -> -part.nanos))
+                .toList();
+    }
+
+    /** All the time for which a node has waited for its disk up to a moment. */
+    private long flushedNanos(NodeId node, long atNanos) {
+        NavigableMap<Long, Flush> own = flushes.get(node);
+        if (own == null || own.isEmpty()) {
+            return 0;
+        }
+        Map.Entry<Long, Flush> next = own.higherEntry(atNanos);
+        return next == null
+                ? own.lastEntry().getValue().totalNanos
+                : next.getValue().totalNanos
+                        - Math.min(next.getValue().nanos, next.getKey() - atNanos);
+    }
+
+    private final class Walk {
+        private final Map<List<Object>, Part> parts = new LinkedHashMap<>();
+        private final long sinceNanos;
+        private long nowNanos;
+
+        Walk(long sinceNanos, long nowNanos) {
+            this.sinceNanos = sinceNanos;
+            this.nowNanos = nowNanos;
+        }
+
+        /** Goes back through a handler and its input, and returns the input before. */
+        @Nullable
+        Link through(Link link) {
+            Input input = link.input();
+            NodeId node = input.process();
+            // The timers of external programs are not in the trace.
+            back(doneNanos(input), Kind.TIMER, List.of(node), "");
+            atNode(input.atNanos(), node, Kind.DISK, Kind.WORK);
+            if (input instanceof TimerFired fired) {
+                atNode(fired.dueNanos(), node, Kind.DISK_QUEUE, Kind.QUEUE);
+                Link setter = graph.link(fired.cause());
+                long setNanos = setter != null
+                        ? doneNanos(setter.input())
+                        : timeline.crashes(node, 0)
+                                .mapToLong(Span::toNanos)
+                                .filter(nanos -> nanos <= fired.atNanos())
+                                .max()
+                                .orElse(0);
+                back(setNanos, Kind.TIMER, List.of(node), Timer.nameOf(fired.timer()));
+                return setter;
+            }
+            atNode(((Delivered) input).arrivedNanos(), node, Kind.DISK_QUEUE, Kind.QUEUE);
+            Sent sent = link.sent();
+            if (sent == null) {
+                return null;
+            }
+            back(
+                    sent.atNanos(),
+                    Kind.NETWORK,
+                    Stream.of(sent.from(), node).sorted().toList(),
+                    sent.message().type());
+            return graph.link(sent.cause());
+        }
+
+        private long doneNanos(Input input) {
+            return doneNanos.getOrDefault(input.number(), input.atNanos());
+        }
+
+        private void atNode(long atNanos, NodeId node, Kind flushing, Kind otherwise) {
+            long fromNanos = Math.max(atNanos, sinceNanos);
+            if (fromNanos < nowNanos) {
+                long diskNanos = flushedNanos(node, nowNanos) - flushedNanos(node, fromNanos);
+                back(
+                        nowNanos - timeline.stoppedNanos(node, fromNanos, nowNanos),
+                        Kind.PAUSE,
+                        List.of(node),
+                        "");
+                back(Math.max(fromNanos, nowNanos - diskNanos), flushing, List.of(node), "");
+                back(fromNanos, otherwise, List.of(node), "");
+            }
+        }
+
+        void back(long atNanos, Kind kind, List<NodeId> parties, String name) {
+            long nanos = nowNanos - Math.max(atNanos, sinceNanos);
+            if (nanos > 0) {
+                nowNanos -= nanos;
+                parts.merge(
+                        List.of(kind, parties),
+                        new Part(kind, parties, name.isEmpty() ? List.of() : List.of(name), nanos),
+                        (later, one) -> new Part(
+                                kind,
+                                parties,
+                                Stream.concat(one.names.stream(), later.names.stream())
+                                        .distinct()
+                                        .toList(),
+                                one.nanos + later.nanos));
+            }
+        }
+    }
+}
