@@ -63,6 +63,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
+    <axe.version>4.10.2</axe.version>
 
     <!-- Benchmarks only, in the profile `bench`; the last SSJ that Maven Central has. -->
     <jmh.version>1.37</jmh.version>

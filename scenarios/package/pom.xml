@@ -123,6 +123,16 @@
               <commandlineArgs>-jar ../target/anachron.jar site --out "${project.build.directory}/course" ${course.scenarios}</commandlineArgs>
             </configuration>
           </execution>
+          <execution>
+            <id>lessons</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <commandlineArgs>-jar ../target/anachron.jar site --course-only --out "${project.build.directory}/lessons" ${course.scenarios}</commandlineArgs>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -156,6 +166,22 @@
                 <descriptor>src/build/course.xml</descriptor>
               </descriptors>
               <finalName>course-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <outputDirectory>../target</outputDirectory>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lessons</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/build/lessons.xml</descriptor>
+              </descriptors>
+              <finalName>lessons-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <outputDirectory>../target</outputDirectory>
               <attach>false</attach>

@@ -467,9 +467,26 @@ var TakenMoment;
 
 /**
  * @typedef {{name: string, title: string, task: string, hint: string, fromNanos: number, atMost: number,
- *   kinds: !Array<string>, text: string}}
+ *   kinds: !Array<string>, text: string,
+ *   counterattacks: !Array<{settings: !Array<string>, actions: !Array<!TakenAction>, untilNanos: number}>}}
  */
 var Challenge;
 
 /** @typedef {{yaml: string, protocols: !Array<{name: string, summary: string}>}} */
 var IdleClusters;
+
+/** @typedef {{draws: !Array<string>, messages: !Object<string, string>}} what a lesson leaves in the picture */
+var PlainPicture;
+
+/**
+ * @typedef {{film: number, from: number, to: number, say: string, term: (string|undefined), context: (string|undefined),
+ *   ask: (string|undefined), choices: (!Array<string>|undefined), answer: (string|undefined), chart: (number|undefined),
+ *   plain: (!PlainPicture|undefined)}}
+ */
+var LessonStep;
+
+/**
+ * @typedef {{title: string, steps: !Array<!LessonStep>, summary: string, links: !Array<!Element>, moved: function(?),
+ *   leave: ?function()}}
+ */
+var LessonPlan;

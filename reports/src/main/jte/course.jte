@@ -6,11 +6,11 @@
 @for(var chapter : page.chapters())
 @for(var step : chapter.steps())
 <li>
-<a class="card" href="${step.entry().file()}">@template.thumbnail(thumbnail = step.entry().thumbnail())
+<a class="card" href="${step.address()}">
 <span class="kicker"><b>${step.number()}</b>@if(!chapter.title().isEmpty()) · ${chapter.title()}@endif</span>
-<strong>${step.entry().question()}</strong></a>
+<strong>${step.title()}</strong></a>
 <p class="story">${step.teaches()}</p>
-<p class="ways"><a href="${step.entry().file()}#predict">Predict first</a>
+<p class="ways"><a href="${step.address()}" data-score>Begin</a>
 @if(!step.exercises().isEmpty())<a href="${step.exercises()}" data-exercises="${step.entry().name()}">${step.tasks().size() == 1 ? "1 exercise" : step.tasks().size() + " exercises"}</a>@endif</p>
 </li>
 @endfor
@@ -35,7 +35,7 @@
 <p class="story">Each runs many seeds and settings, and draws its answer as a curve.</p>
 <ul class="sayings">
 @for(var experiment : page.experiments())
-<li><strong><a href="${experiment.file()}">${experiment.question()}</a></strong><p>${experiment.answer()}</p></li>
+<li><strong><a href="${experiment.file()}">${experiment.question()}</a></strong><details><summary>Answer</summary><p>${experiment.answer()}</p></details></li>
 @endfor
 </ul>
 </section>
@@ -43,13 +43,13 @@
 @if(!page.advice().isEmpty())
 <section id="choose">
 <h2>What is your data?</h2>
-<p class="story">Find the row that is like yours. The level follows from what an old value, or no answer, would do. Each price was measured in the run that it names, so compare prices of the same scenario.</p>
-<div class="scroll"><table class="advice">
-<thead><tr><th scope="col">Data</th><th scope="col">Ask yourself</th><th scope="col">Level</th><th scope="col">Price</th></tr></thead>
+<p class="story">Find the row that is like yours. The level follows from what an old value, or no answer, would do.</p>
+<div class="scroll" tabindex="0"><table class="advice">
+<thead><tr><th scope="col">Data</th><th scope="col">Ask yourself</th><th scope="col">Level</th></tr></thead>
 <tbody>
 @for(var advice : page.advice())
 <tr><th scope="row">${advice.data()}</th><td>${advice.need()}</td><td><strong>${advice.level()}</strong></td>
-<td><ul>@for(var price : advice.prices())<li>${price.text()} (<a href="${price.run().address()}">${price.run().name()}</a>)</li>@endfor</ul></td></tr>
+</tr>
 @endfor
 </tbody>
 </table></div>
@@ -58,10 +58,10 @@
 @if(page.asks())
 <section id="questions">
 <h2>Exam and interview questions</h2>
-<p class="story">Answer aloud, then open the question. The link leads to the run that proves the answer.</p>
+<p class="story">Answer aloud, then open the question. A link leads to the run that proves the answer.</p>
 <ul class="sayings">
 @for(var chapter : page.chapters())@for(var step : chapter.steps())@for(var question : step.questions())
-<li><details><summary>${question.ask()}</summary><p>${question.answer()} <a href="${question.proof().address()}">${question.proof().name()}</a></p></details></li>
+<li><details><summary>${question.ask()}</summary><p>${question.answer()}@if(!question.proof().name().isEmpty()) <a href="${question.proof().address()}">${question.proof().name()}</a>@endif</p></details></li>
 @endfor@endfor@endfor
 </ul>
 </section>

@@ -12,7 +12,7 @@
 <meta name="color-scheme" content="light dark">
 <meta name="generator" content="Anachron ${page.version()}">
 <title>${page.scenario().name()}: real beside simulated</title>
-<style>$unsafe{inlined.style()}</style>
+@template.style(inlined = inlined)
 </head>
 <body>
 <header class="answer">
@@ -55,6 +55,6 @@
 @endfor
 </main>
 <footer></footer>
-<script>$unsafe{inlined.script()}</script>
+@template.script(inlined = inlined)
 </body>
 </html>

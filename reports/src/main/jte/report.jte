@@ -29,9 +29,10 @@
 @endif
 <link rel="icon" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E%3Cpath d='M8 3h16l8 13-8 13H8L0 16z' fill='%2316191d'/%3E%3Cpath d='M16 8v9l6 4' stroke='%23ffd21f' stroke-width='3' fill='none'/%3E%3C/svg%3E">
 <title>${page.question()} – ${page.imprint().source()}</title>
-<style>$unsafe{inlined.style()}</style>
+@template.style(inlined = inlined)
+<script>$unsafe{Inlined.FIRST}</script>
 </head>
-<body id="predict">
+<body>
 <a class="skip" href="#${page.shown().row().anchor()}">Skip to the story</a>
 @template.lessonlinks(links = links, file = file)
 @template.body(page = page, index = index)
@@ -48,6 +49,6 @@
 @if(!inlined.engine().isEmpty())
 <script type="text/plain" data-engine="wasm">$unsafe{inlined.engine()}</script>
 @endif
-<script>$unsafe{inlined.script()}</script>
+@template.script(inlined = inlined)
 </body>
 </html>

@@ -10,7 +10,7 @@
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${page.title()} – side by side</title>
-<style>$unsafe{inlined.style()}</style>
+@template.style(inlined = inlined)
 </head>
 <body>
 <a class="skip" href="#verdicts">Skip to the verdicts</a>
@@ -104,6 +104,6 @@
 </table>
 </div>
 </footer>
-<script>$unsafe{inlined.script()}</script>
+@template.script(inlined = inlined)
 </body>
 </html>

@@ -15,7 +15,7 @@
 <meta name="generator" content="Anachron ${page.version()}">
 <meta name="description" content="${page.scenarios()} questions about consistency, each answered by a simulated cluster in which something goes wrong on purpose.">
 <title>${page.title()} – Anachron</title>
-<style>$unsafe{inlined.style()}</style>
+@template.style(inlined = inlined)
 </head>
 <body>
 <header class="answer">
@@ -25,10 +25,11 @@
 <p class="entrances">
 @if(page.isCatalogue())<span class="find" hidden><label>Search <input type="search" id="find" placeholder="split brain, lock, 2PC …"></label>
 @for(var level : page.levels())<button type="button" data-level="${level}" aria-pressed="false">${level} level</button>@endfor</span><output class="found" for="find"></output>
-@else<a href="${page.chapters().get(0).steps().get(0).entry().file()}#predict">Begin with lesson 1</a>
+@elseif(!page.chapters().isEmpty())<a href="${page.chapters().get(0).steps().get(0).address()}">Begin with lesson 1</a>
 <a href="${page.catalogue()}">Search ${Counts.of(page.scenarios(), "scenario")}</a>
 @endif
 @if(!playground.isEmpty())<a href="${playground}">Playground: take over a cluster, or write a scenario</a>@endif
+@if(!page.chapters().isEmpty())<button type="button" data-results hidden>Copy my results</button>@endif
 <a href="${ManualPage.FOLDER}${SiteView.INDEX}">Read the manual</a></p>
 </header>
 <nav aria-label="Sections">
@@ -60,6 +61,6 @@
 @endif
 </main>
 <footer><p class="small">Made with Anachron ${page.version()}.</p></footer>
-<script>$unsafe{inlined.script()}</script>
+@template.script(inlined = inlined)
 </body>
 </html>

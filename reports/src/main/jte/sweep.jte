@@ -11,7 +11,7 @@
 <meta name="color-scheme" content="light dark">
 <meta name="generator" content="Anachron ${page.version()}">
 <title>${page.title()}</title>
-<style>$unsafe{inlined.style()}</style>
+@template.style(inlined = inlined)
 </head>
 <body>
 <a class="skip" href="#answer">Skip to the table of results</a>
@@ -118,6 +118,6 @@
 </section>@endif
 </main>
 <footer></footer>
-<script>$unsafe{inlined.script()}</script>
+@template.script(inlined = inlined)
 </body>
 </html>

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts that the page includes so that it needs no network, and the policy that permits only
@@ -22,8 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param engine the simulator for browsers, compressed by LZMA and in base 64 (RFC 4648); empty for
  *     none
  * @param policy the Content-Security-Policy, with the hashes of both
+ * @param site the path to the folder in which a site has style and script; empty if the page includes them
  */
-public record Inlined(String style, String script, String engine, String policy) {
+public record Inlined(String style, String script, String engine, String policy, String site) {
+    static final String STYLE_FILE = "site.css";
+    static final String SCRIPT_FILE = "site.js";
+
+    /** Runs before the first paint, so that a lesson or an embedded page never shows the report. */
+    public static final String FIRST =
+            "document.documentElement.classList.toggle('covered', /^#(predict|embed)/.test(location.hash) || document.documentElement.dataset.lesson === 'true');";
+
     /** The additional permissions that the simulator needs. */
     private static final String RUNS = " 'wasm-unsafe-eval'; worker-src blob:";
 
@@ -74,7 +83,13 @@ public record Inlined(String style, String script, String engine, String policy)
             "whatif",
             "charts",
             "tale",
+            "inspector",
+            "progress",
+            "questions",
+            "lesson-player",
+            "lesson-screen",
             "lesson",
+            "embed",
             "transport",
             "simulator",
             "redraw",
@@ -88,6 +103,7 @@ public record Inlined(String style, String script, String engine, String policy)
             "takeover-actions",
             "takeover-verdict",
             "takeover-player",
+            "takeover-counterattack",
             "takeover-screen",
             "takeover-start",
             "catalogue",
@@ -107,9 +123,18 @@ public record Inlined(String style, String script, String engine, String policy)
         return of("", "");
     }
 
-    /** For a page of a site. Its pages share the simulator, which is in a script beside them. */
-    static Inlined beside() {
-        return of("", " 'self'" + RUNS);
+    /** For a page of a site, whose pages share style, script and simulator. */
+    static Inlined beside(String site) {
+        return new Inlined(Read.STYLE, Read.SCRIPT, "", policy("'self'", "'self'" + RUNS), site);
+    }
+
+    /** The query keeps a browser from using the file of an older site. */
+    public String styleAddress() {
+        return site + STYLE_FILE + "?" + Integer.toHexString(style.hashCode());
+    }
+
+    public String scriptAddress() {
+        return site + SCRIPT_FILE + "?" + Integer.toHexString(script.hashCode());
     }
 
     /** For a page that can run scenarios, if this installation has the simulator. */
@@ -123,18 +148,26 @@ public record Inlined(String style, String script, String engine, String policy)
                 Read.STYLE,
                 Read.SCRIPT,
                 engine,
-                Read.POLICY + more + "; img-src data:; base-uri 'none'; form-action 'none'");
+                policy(Read.STYLE_HASH, Read.SCRIPT_HASH + more),
+                "");
+    }
+
+    private static String policy(String style, String script) {
+        return "default-src 'none'; style-src " + style + "; script-src " + hash(FIRST) + " "
+                + script + "; img-src data:; base-uri 'none'; form-action 'none'";
     }
 
     /** What all pages have in common, read when the first one needs it. */
     private static final class Read {
-        static final String STYLE =
-                resource("report.css") + resource("cluster.css") + resource("takeover.css");
+        static final String STYLE = resource("report.css")
+                + resource("cluster.css")
+                + resource("takeover.css")
+                + resource("lesson.css");
         static final String SCRIPT = SCRIPTS.stream()
                 .map(name -> own(name) ? brief(resource(name)) : resource(name))
                 .collect(Collectors.joining("\n"));
-        static final String POLICY = "default-src 'none'; style-src '" + hash(STYLE)
-                + "'; script-src '" + hash(SCRIPT) + "'";
+        static final String STYLE_HASH = hash(STYLE);
+        static final String SCRIPT_HASH = hash(SCRIPT);
 
         private Read() {}
     }
@@ -171,7 +204,7 @@ public record Inlined(String style, String script, String engine, String policy)
         try {
             byte[] sum = MessageDigest.getInstance("SHA-256")
                     .digest(content.getBytes(StandardCharsets.UTF_8));
-            return "sha256-" + Base64.getEncoder().encodeToString(sum);
+            return "'sha256-" + Base64.getEncoder().encodeToString(sum) + "'";
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

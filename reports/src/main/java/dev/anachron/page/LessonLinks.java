@@ -5,13 +5,20 @@ package dev.anachron.page;
  *
  * @param number the place of the lesson in the course, from 1; 0 for a page outside a course
  * @param lessons the number of lessons in the course
- * @param lesson the file of the lesson
+ * @param lesson the address of the lesson
+ * @param report the file of its scenario's report
  * @param exercises the file of its exercises; empty if it has none
  * @param challenge the file of its "Break it" exercise; empty if it has none
- * @param next the file of the next lesson; empty after the last one
+ * @param next the address of the next lesson; empty after the last one
  */
 public record LessonLinks(
-        int number, int lessons, String lesson, String exercises, String challenge, String next) {
+        int number,
+        int lessons,
+        String lesson,
+        String report,
+        String exercises,
+        String challenge,
+        String next) {
     /** For a page outside a course. */
-    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "", "");
+    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "", "", "");
 }

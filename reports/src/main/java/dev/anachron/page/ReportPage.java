@@ -1,6 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.page.generated.JtebodyGenerated;
+import dev.anachron.page.generated.JtelessonGenerated;
 import dev.anachron.page.generated.JterealGenerated;
 import dev.anachron.page.generated.JtereportGenerated;
 import dev.anachron.page.generated.JtesidebysideGenerated;
@@ -65,9 +66,10 @@ public final class ReportPage {
     /** The page at its place. */
     public static String html(PageView page, String request, Place place, boolean lesson) {
         String index = place.index();
-        boolean shared = !index.isEmpty() && !request.isEmpty() && runs();
-        Inlined inlined =
-                shared ? Inlined.beside() : request.isEmpty() ? Inlined.load() : Inlined.running();
+        boolean shared = !place.file().isEmpty() && !request.isEmpty() && runs();
+        Inlined inlined = !place.file().isEmpty()
+                ? Inlined.beside("./")
+                : request.isEmpty() ? Inlined.load() : Inlined.running();
         return Glossary.explained(rendered(out -> JtereportGenerated.render(
                 out,
                 null,
@@ -88,11 +90,12 @@ public final class ReportPage {
     }
 
     /**
-     * The scripts beside the pages of a site, by name. The first one contains the simulator;
-     * browsers that cannot use it load the other one.
+     * The files beside the pages of a site, by name: style, script, and the simulator in two forms.
      */
-    public static Map<String, String> engineScripts() {
+    public static Map<String, String> sharedFiles() {
         Map<String, String> scripts = new LinkedHashMap<>();
+        scripts.put(Inlined.STYLE_FILE, Inlined.load().style());
+        scripts.put(Inlined.SCRIPT_FILE, Inlined.load().script());
         if (runs()) {
             boolean both = EngineFile.JAVASCRIPT.isThere();
             scripts.put(
@@ -140,7 +143,7 @@ public final class ReportPage {
      * @param playground the page on which readers write scenarios; empty for none
      */
     public static String html(SiteView page, String playground) {
-        Inlined inlined = Inlined.load();
+        Inlined inlined = Inlined.beside("./");
         return rendered(out -> JtesiteGenerated.render(out, null, page, inlined, playground));
     }
 
@@ -160,6 +163,16 @@ public final class ReportPage {
     public static String html(RealComparison page) {
         Inlined inlined = Inlined.load();
         return rendered(out -> JterealGenerated.render(out, null, page, inlined));
+    }
+
+    public static String html(LessonView page) {
+        return rendered(out -> JtelessonGenerated.render(
+                out, null, page, harmless(page.steps()), Inlined.beside("./")));
+    }
+
+    /** The page of a sweep, one folder below the index of a site. */
+    public static String inSite(SweepView page) {
+        return rendered(out -> JtesweepGenerated.render(out, null, page, Inlined.beside("../")));
     }
 
     static String rendered(Consumer<HtmlTemplateOutput> template) {

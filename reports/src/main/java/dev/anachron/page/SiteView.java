@@ -81,6 +81,8 @@ public record SiteView(
     public record Step(
             int number,
             Entry entry,
+            String title,
+            String address,
             String teaches,
             List<String> tasks,
             String exercises,
@@ -94,19 +96,8 @@ public record SiteView(
     /** A question, its answer, and the run that proves it. */
     public record Question(String ask, String answer, Link proof) {}
 
-    /**
-     * A kind of data, and the level that it needs.
-     *
-     * @param prices what was measured for that level
-     */
-    public record Advice(String data, String need, String level, List<Price> prices) {
-        public Advice {
-            prices = List.copyOf(prices);
-        }
-    }
-
-    /** A price, and the run in which it was measured. */
-    public record Price(String text, Link run) {}
+    /** A kind of data, and the level that it needs. */
+    public record Advice(String data, String need, String level) {}
 
     /**
      * A sentence of a course text.

@@ -90,7 +90,7 @@ public record Film(
      *     way at the end
      * @param fate 0 for delivered, 1 for lost, 2 for under way at the end, 3 for a delivered copy
      * @param why the cause of a loss; none if it was not lost
-     * @param answer the value in a successful answer to a client; none for other messages
+     * @param answer the value in a successful answer to a client, or the gist of another message
      */
     public record Messages(
             Numbers number,

@@ -2,6 +2,7 @@ package dev.anachron.player;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.order.WriteOrder;
@@ -11,14 +12,20 @@ import dev.anachron.spi.Fact.Stored.Content;
 import dev.anachron.spi.Store;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -33,14 +40,20 @@ final class HoldingRows {
     /** More objects would be too many for a reader. */
     private static final int OBJECTS = 40;
 
+    private static final Value DELETED = Value.nothing("deleted");
+
     private final RecordingWindows shots;
     private final WordTable words;
+    private final Set<String> reported;
     private final SortedMap<String, SortedMap<NodeId, Held>> held = new TreeMap<>();
     private final SortedMap<String, SortedMap<NodeId, Held>> hinted = new TreeMap<>();
 
-    HoldingRows(RecordingWindows shots, WordTable words) {
+    /** @param values what nodes report themselves; it replaces the values that follow from their facts */
+    HoldingRows(RecordingWindows shots, WordTable words, List<States.LocalValue> values) {
         this.shots = shots;
         this.words = words;
+        values.forEach(one -> at(held, one.key(), one.node()).reports.add(one));
+        reported = Set.copyOf(held.keySet());
     }
 
     /** Follows the timeline of a shard with this order of writes. */
@@ -53,21 +66,48 @@ final class HoldingRows {
         final SortedMap<Version, Value> versions = new TreeMap<>();
         final Track track = new Track(shots, words, 2);
 
+        final Deque<States.LocalValue> reports = new ArrayDeque<>();
+        private List<Version> kept = List.of();
+        private List<Value> derived = List.of();
+        private @Nullable Value local;
+        private boolean up;
+
         void only(long atNanos, Version version, Value value) {
             versions.put(version, value);
             keep(atNanos, version::equals);
         }
 
         void keep(long atNanos, Predicate<Version> present) {
+            takeReports(atNanos);
             versions.keySet().removeIf(present.negate());
-            if (versions.isEmpty()) {
+            kept = List.copyOf(versions.keySet());
+            derived = List.copyOf(versions.values());
+            step(atNanos);
+        }
+
+        /** A node that is down shows its last value while its disk has a version. */
+        void takeReports(long untilNanos) {
+            while (!reports.isEmpty() && reports.getFirst().atNanos() <= untilNanos) {
+                States.LocalValue report = reports.removeFirst();
+                up = report.value() != null;
+                local = up ? report.value() : local;
+                if (report.atNanos() < untilNanos) {
+                    step(report.atNanos());
+                }
+            }
+        }
+
+        private void step(long atNanos) {
+            boolean none = Value.NIL.equals(local);
+            if (kept.isEmpty() && (!up || none)) {
                 track.nothing(atNanos);
                 return;
             }
+            List<Value> shown = local == null || (none && derived.equals(List.of(DELETED)))
+                    ? derived
+                    : local instanceof Value.Siblings siblings ? siblings.values() : List.of(local);
             track.step(
-                    atNanos,
-                    new HeldVersions(List.copyOf(versions.keySet())),
-                    new HeldValues(List.copyOf(versions.values())));
+                    atNanos, kept.isEmpty() ? null : new HeldVersions(kept), new HeldValues(shown));
         }
     }
 
@@ -133,8 +173,7 @@ final class HoldingRows {
             boolean hint = stored.holding() == Fact.Stored.Holding.HINTED
                     || stored.holding() == Fact.Stored.Holding.DISCARDED;
             Held own = at(hint ? hinted : held, content.key(), state.node());
-            own.versions.put(
-                    stored.version(), deleted ? Value.nothing("deleted") : content.value());
+            own.versions.put(stored.version(), deleted ? DELETED : content.value());
             own.keep(
                     atNanos,
                     version -> hint
@@ -186,6 +225,9 @@ final class HoldingRows {
 
     List<Holding> rows(ToIntFunction<NodeId> place) {
         List<Holding> rows = new ArrayList<>();
+        if (!reported.isEmpty()) {
+            held.keySet().retainAll(reported);
+        }
         add(rows, held, false, place);
         add(rows, hinted, true, place);
         return rows;
@@ -199,6 +241,7 @@ final class HoldingRows {
         among.entrySet().stream()
                 .limit(OBJECTS)
                 .forEach(object -> object.getValue().forEach((node, own) -> {
+                    own.takeReports(SimTime.NEVER);
                     own.track.end();
                     if (!own.track.isEmpty()) {
                         rows.add(new Holding(

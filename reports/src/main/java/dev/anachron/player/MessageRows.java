@@ -9,10 +9,12 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Records the messages that were sent, handled or lost within the windows. */
 final class MessageRows {
@@ -135,7 +137,7 @@ final class MessageRows {
         }
         return message instanceof Response.Done done
                 ? words.number(done.value().text())
-                : WordTable.NONE;
+                : message.gist().isEmpty() ? WordTable.NONE : words.number(message.gist());
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing contents would take as long as reading them

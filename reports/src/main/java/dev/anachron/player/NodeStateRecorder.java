@@ -30,7 +30,7 @@ final class NodeStateRecorder {
         Clocks clocks = new Clocks();
         StateRows states = new StateRows(shots, words);
         LogRows logs = new LogRows(shots, words);
-        HoldingRows holdings = new HoldingRows(shots, words);
+        HoldingRows holdings = new HoldingRows(shots, words, run.states().values());
         LeaseRows leases = new LeaseRows(shots, words, clocks);
         for (TraceEvent event : run.trace().events().insights()) {
             clocks.take(event);

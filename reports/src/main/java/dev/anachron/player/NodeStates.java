@@ -3,6 +3,7 @@ package dev.anachron.player;
 import dev.anachron.spi.NodeState.Meaning;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The states of the nodes during the film's windows. All of it is stored in steps: a row is valid
@@ -59,7 +60,12 @@ public record NodeStates(
      * @param value the values
      */
     public record Holding(
-            int party, String object, boolean hint, Numbers at, Numbers version, Numbers value) {}
+            int party, String object, boolean hint, Numbers at, Numbers version, Numbers value) {
+        /** Whether the node notes its versions; a database reports only values. */
+        public boolean hasVersions() {
+            return IntStream.range(0, version.size()).anyMatch(row -> version.get(row) >= 0);
+        }
+    }
 
     /**
      * A row for each different entry.

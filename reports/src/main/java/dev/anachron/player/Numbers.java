@@ -27,7 +27,7 @@ public final class Numbers {
      *
      * @param at the times of the steps, as differences
      */
-    long get(long atNanos, Numbers at) {
+    public long get(long atNanos, Numbers at) {
         long held = WordTable.NONE;
         long beganNanos = 0;
         for (int row = 0; row < numbers.length; row++) {

@@ -121,7 +121,7 @@ public record StatesAtMoment(
             interior.logs().forEach(log -> logs.put(party(log.party()), log(log, atNanos)));
             SortedMap<String, SortedMap<NodeId, Held>> objects = new TreeMap<>();
             interior.holdings().stream()
-                    .filter(holding -> !holding.hint())
+                    .filter(holding -> !holding.hint() && holding.hasVersions())
                     .forEach(holding -> objects.computeIfAbsent(
                                     holding.object(), object -> new TreeMap<>())
                             .put(party(holding.party()), held(holding, atNanos)));

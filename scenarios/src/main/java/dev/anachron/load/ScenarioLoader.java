@@ -35,6 +35,9 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Told;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Place;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +45,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a {@link Scenario} from YAML. The text becomes a tree, to which the changes of the
@@ -58,6 +60,9 @@ public final class ScenarioLoader {
     private static final int LONGEST_CHANGE = 500;
 
     private final Source source;
+    /** The scenario, if it is only a part of the source. */
+    private @Nullable Mapping part;
+
     private final Overrides overrides;
     private final Catalogues catalogues;
 
@@ -85,6 +90,13 @@ public final class ScenarioLoader {
     public static Loaded load(Source source, Overrides overrides, Protocol own)
             throws InvalidScenarioException {
         return load(source, overrides, Catalogues.with(own));
+    }
+
+    /** Loads a scenario that is a part of another file, whose lines its problems name. */
+    public static Loaded loadPart(Source source, Mapping part) throws InvalidScenarioException {
+        ScenarioLoader loader = new ScenarioLoader(source, Overrides.NONE, Catalogues.standard());
+        loader.part = part;
+        return loader.load();
     }
 
     static Loaded load(Source source, Overrides overrides, Catalogues catalogues)
@@ -402,7 +414,7 @@ public final class ScenarioLoader {
 
     /** The tree with the changes of the command line and the values of its CSV files. */
     private Mapping whole(Problems problems) throws InvalidScenarioException {
-        Mapping changed = changed(parsed(source, problems), problems);
+        Mapping changed = changed(part == null ? parsed(source, problems) : part, problems);
         Mapping root = new MeasuredFiles(source, problems).inline(changed);
         problems.throwIfAny();
         return root;

@@ -6,6 +6,7 @@ import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
@@ -20,7 +21,18 @@ record GeneralsAuditor(Auditor auditor) {
         } else if (claim instanceof GeneralsClaim.Traitors some) {
             return some.generals() == auditor.run.shard().nodes().size()
                     && 3 * some.count() >= some.generals()
-                    && some.count() <= auditor.trace.aftermath().liars().size();
+                    && some.count() < some.generals()
+                    && some.count()
+                            <= Math.max(
+                                    auditor.trace.aftermath().liars().size(),
+                                    some.generals()
+                                            - auditor.trace
+                                                    .of(Noted.class)
+                                                    .filter(one ->
+                                                            one.fact() instanceof Fact.Chosen)
+                                                    .map(Noted::node)
+                                                    .distinct()
+                                                    .count());
         } else if (claim instanceof GeneralsClaim.Decided decided) {
             return wasDecided(
                     decided,

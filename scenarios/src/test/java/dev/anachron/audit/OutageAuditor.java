@@ -133,7 +133,8 @@ record OutageAuditor(Auditor auditor) {
                         == between(Sent.class, sinceNanos - 1, silence.atNanos())
                                 .anyMatch(one -> one.from().equals(silence.leader())
                                         && one.to().equals(silence.node()))
-                && (delay == null || delay.parties().equals(List.of(silence.leader())));
+                && (delay == null
+                        || (!silence.sent() && delay.parties().equals(List.of(silence.leader()))));
     }
 
     private boolean leads(NodeId node, long atNanos) {

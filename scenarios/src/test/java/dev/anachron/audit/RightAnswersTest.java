@@ -20,6 +20,11 @@ import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs that a reader can check by hand, with the answers that are right. Some are scenarios of the catalogue, the
@@ -91,9 +93,9 @@ class RightAnswersTest {
         own-write-from-the-disk | base                | durability      | \
         n1 still had c1's write x=1 on its disk.                                                       | something new
         two-additions-at-once   | base                | linearizable    | \
-        So each was answered by a node that did not have the other.                                   | not counted
+        So b's add likes=1 and a's add likes=1 were each answered by a node that did not have the other.                                   | not counted
         rings-by-two-clocks     | a-step-apart        | linearizable    | \
-        The wall clock of n1 was 3 s ahead.                                                       | did not answer
+        By then the clock of n1 was 3 s ahead.                                                       | did not answer
         disk-from-a-backup      | base                | durability      | \
         The disk of b was replaced by a copy that was 3 s old, to be used from the next start on. | new entry
         disk-from-a-backup      | base                | durability      | \

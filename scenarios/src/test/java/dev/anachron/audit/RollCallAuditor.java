@@ -61,6 +61,7 @@ record RollCallAuditor(Auditor auditor, RollCall call) {
         TraceEvent end = end(sent);
         if (!auditor.isInTrace(sent)
                 || !auditor.isInTrace(peer.fault())
+                || (peer.received() && !(end instanceof Delivered))
                 || !sent.from().equals(call.caller())
                 || sent.atNanos() < call.atNanos()
                 || sent.atNanos() > call.untilNanos()) {

@@ -41,7 +41,7 @@ class StoryCasesTest {
         still-has-it            |   | n1 lost power. & its disk did not have write x=1 & no node has it          | still has it
         forgot-not-concurrent   |   | When n1 started again, its disk did not have add likes=5.                  | each was answered
         power-cut-told-as-crash |   | n1 lost power. & T1's write x=110 was lost after the commit             | crashed
-        outage-sleeping-voter   |   | n3 refused (its own log was more up to date          | had no majority
+        outage-sleeping-voter   |   | n3 refused n2 12 times & its own log was more up to date          | had no majority
         story-no-clock          |   | The wall clock of q jumped back by 200 ms. & Without the clock fault  | not known
         story-no-invalidate     |   | One Invalidate message from origin to near was lost in the partition.      | not known
         names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 (c1)
@@ -49,13 +49,13 @@ class StoryCasesTest {
         nemesis-raft            | 9 | n1 and n3 were paused & Without the pause              | hearing
         nemesis-raft            | 7 | had not answered after & Without the jam             | did not stand
         paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led for 3
-        discovery               |   | went to s1, which was paused & 3.813 s  caller was told                    | told of none
+        discovery               |   | s1 was paused & an answer from s1 & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & Without the partition          | not known
-        cache-layers-stale      |   | why staleness.max is 4.18 s & Fetch messages from mid to origin were lost  | not known
+        cache-layers-stale      |   | why staleness.max is 4.18 s & it had stopped waiting for mid after 500 ms  | not known
         watchers-down           |   | s1 and s2 paused. & a majority of the watchers & s1 and s2 were paused | not known
         nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
-        nemesis-quorum          | 8 | c1 asked n1: n1 was down & c1 gave up                    | does not show why
+        nemesis-quorum          | 8 | c1 asked n1: n1 was down                    | does not show why
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
         long-after-a-failover   |   | the disk fault at 1.000 s & the power cut at 1.200 s      | not known
         short-outage            |   | So c2 got no answer for 253 ms & No node led                                | not known

@@ -1,11 +1,13 @@
 package dev.anachron.browser;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.library.Library;
@@ -14,6 +16,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.Exercise;
+import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.variant.SetOption;
@@ -25,23 +28,24 @@ import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Embedded;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.scenario.Told;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** A site as a student uses it. */
 @ExtendWith(Screens.class)
@@ -54,16 +58,6 @@ class CourseTest {
     /** The bars above the knobs need dozens of runs on each page, and have a test of their own. */
     static final String WITHOUT_BARS = "addEventListener('DOMContentLoaded',"
             + " () => { anachron.marked = () => new Promise(() => {}); })";
-
-    private static final String DRAWING_ON_SCREEN = """
-            () => {
-              const parties = document.querySelectorAll('#' + Anachron.stage.film.anchor + ' .cluster [data-party]');
-              return parties.length > 0 && Array.from(parties).every(party => {
-                const box = party.getBoundingClientRect();
-                return getComputedStyle(party).visibility === 'visible'
-                  && box.height > 0 && box.top >= 0 && box.bottom <= innerHeight;
-              });
-            }""";
 
     private static final String IN_SIGHT = """
             one => {
@@ -90,8 +84,12 @@ class CourseTest {
             page.addInitScript(WITHOUT_BARS);
             Locator next = page.getByText("Begin with lesson 1");
             for (Lesson lesson : syllabus.lessons()) {
-                follow(opened, next, lesson.scenario() + ".html");
-                predict(opened, lesson);
+                follow(opened, next, SiteMap.lessonPage(lesson.scenario()));
+                Student.finishLesson(opened);
+                if (lesson.exercises().isEmpty()) {
+                    next = page.locator(".question a:text('Next lesson')");
+                    continue;
+                }
                 follow(opened, page.locator(".question a:text('Exercises')"), Courses.file(lesson));
                 solve(opened, lesson);
                 next = page.locator(".verdict a:text('Next lesson')");
@@ -101,8 +99,18 @@ class CourseTest {
             page.getByText("All lessons").first().click();
             page.waitForURL("**/index.html");
             assertThat(page.locator("[data-exercises]").allTextContents())
-                    .hasSameSizeAs(syllabus.lessons())
+                    .isNotEmpty()
                     .allSatisfy(link -> assertThat(link).matches("(\\d+) \\w+ \\(\\1 solved\\)"));
+            opened.isAccessible();
+            page.evaluate("localStorage.setItem('anachron-solved', '{\"older\":[2]}')");
+            List<String> results =
+                    page.evaluate("Anachron.resultsText()").toString().lines().toList();
+            assertThat(results)
+                    .startsWith("1. One server, and then three: 2 of 2")
+                    .endsWith("older 2: solved");
+            page.navigate(page.url().replace("index.html", results.get(2)));
+            opened.until("document.querySelector('.verdict')?.textContent.includes('✓ Solved.')");
+            opened.isAccessible();
         }
     }
 
@@ -110,42 +118,6 @@ class CourseTest {
         link.click();
         opened.page().waitForURL(url -> url.contains("/" + file));
         opened.ready();
-    }
-
-    /** Answers each of the author's questions, wrongly and rightly in turn. */
-    static void predict(Opened opened, Lesson lesson) {
-        Page page = opened.page();
-        Locator card = page.locator(".question");
-        Locator answer = page.locator("header.answer .lead");
-        int questions = page.locator(".asked > [data-own=true]").count();
-        assertThat(questions).as(lesson.scenario()).isPositive();
-        assertThat(card.locator(".set-up").textContent()).isNotBlank();
-        card.locator("button:text('Begin')").click();
-        for (int i = 0; i < questions; i++) {
-            String count = "Question " + (i + 1) + " of " + questions;
-            String where = lesson.scenario() + ", " + count;
-            assertThat(card.locator(".count").textContent()).as(where).startsWith(count);
-            opened.until(DRAWING_ON_SCREEN);
-            assertThat(card.evaluate(IN_SIGHT)).as(where).isEqualTo(true);
-            assertThat(answer.isVisible()).as(where).isFalse();
-            assertThat(page.evaluate("Anachron.stage.cast === null"))
-                    .as("%s: no arrows of the story", where)
-                    .isEqualTo(true);
-
-            boolean right = i % 2 == 1;
-            Object choice = page.evaluate(
-                    "([i, right]) => Anachron.lesson.asked[i].choices"
-                            + ".findIndex(one => (one === Anachron.lesson.asked[i].right) === right)",
-                    List.of(i, right));
-            card.locator(".choices button").nth((Integer) choice).click();
-            assertThat(card.locator("h2").textContent()).as(where).startsWith(right ? "✓" : "✕");
-            opened.until("!Anachron.stage.playing && Anachron.stage.at === Anachron.lesson.asked["
-                    + i + "].at");
-            card.locator("button:text('Next')").click();
-        }
-        assertThat(card.textContent())
-                .contains("You predicted " + (questions / 2) + " of " + questions)
-                .contains(answer.textContent().strip());
     }
 
     static void solve(Opened opened, Lesson lesson) throws Exception {
@@ -214,12 +186,14 @@ class CourseTest {
             exam.locator("summary").click();
             assertThat(exam.locator("p").isVisible()).isTrue();
 
-            follow(opened, page.getByText("Lesson 1 of 1").first(), lesson.scenario() + ".html");
-            Locator answer = page.locator("header.answer .lead");
-            assertThat(answer.isVisible()).isTrue();
-            page.locator(".lessonlinks a:text('Predict first')").first().click();
-            opened.until("Anachron.lesson.on && (" + DRAWING_ON_SCREEN + ")()");
-            assertThat(answer.isVisible()).isFalse();
+            follow(
+                    opened,
+                    page.getByText("Lesson 1 of 1").first(),
+                    SiteMap.lessonPage(lesson.scenario()));
+            page.locator(".choices .next").click();
+            page.reload();
+            assertThat(page.locator(".walkthrough .count").textContent()).startsWith("2 of ");
+            opened.isAccessible();
         }
     }
 
@@ -251,6 +225,7 @@ class CourseTest {
             assertThat(found(page, "split brain")).containsExactly("one", "two");
             assertThat(found(page, "Split-Brain")).containsExactly("one", "two");
             assertThat(found(page, "2PC")).containsExactly("two");
+            opened.isAccessible();
             assertThat(found(page, "paxos")).isEmpty();
             assertThat(found(page, "locks")).containsExactly("three", "one");
             assertThat(page.locator(".found").textContent()).isEqualTo("2 scenarios");
@@ -274,6 +249,7 @@ class CourseTest {
             Page page = opened.page();
             page.navigate(page.url().replace("blank.html", "index.html"));
             assertThat(sections(page, "lock")).containsExactly("Guide › Locks");
+            opened.isAccessible();
             assertThat(sections(page, "Timeouts")).containsExactly("Start");
             assertThat(sections(page, "retry (clock")).isEmpty();
             assertThat(sections(page, "retry")).containsExactly("Guide › Locks", "Retry");
@@ -326,15 +302,35 @@ class CourseTest {
     private Path course(Syllabus syllabus) throws Exception {
         List<String> names = syllabus.lessons().stream().map(Lesson::scenario).toList();
         Path out = folder.resolve("site");
+        Map<String, LessonScript> scripts = new LinkedHashMap<>();
+        for (Lesson lesson : syllabus.lessons()) {
+            scripts.put(
+                    lesson.scenario(), LessonScript.read(Objects.requireNonNull(lesson.steps())));
+        }
         try (SiteFolder files = SiteFolder.begin(out)) {
             Site site = new Site(
-                    files, folder, VERSION, new SiteMap(syllabus, names, names, List.of()), "");
+                    files,
+                    folder,
+                    VERSION,
+                    new SiteMap(
+                            syllabus,
+                            names,
+                            syllabus.lessons().stream()
+                                    .filter(one -> !one.exercises().isEmpty())
+                                    .map(Lesson::scenario)
+                                    .toList(),
+                            List.of(),
+                            scripts),
+                    "");
             List<Site.Written> pages = new ArrayList<>();
             for (Lesson lesson : syllabus.lessons()) {
                 Source source = LIBRARY.find(lesson.scenario());
-                pages.add(site.writing(withAskedVariants(source)).call());
+                pages.add(site.writing(withFirstVariant(source)).call());
                 site.writing(Courses.practice(lesson, source, VERSION).part(), Courses.file(lesson))
                         .call();
+            }
+            for (var script : scripts.entrySet()) {
+                site.write(script.getKey(), script.getValue());
             }
             site.finish(pages, null);
         }
@@ -342,15 +338,11 @@ class CourseTest {
     }
 
     /** The other variants would only take time. */
-    private static Site.Part withAskedVariants(Source source) throws Exception {
+    private static Site.Part withFirstVariant(Source source) throws Exception {
         Scenario whole = ScenarioLoader.load(source, Overrides.NONE).scenario();
-        List<String> asked = Stream.concat(
-                        Stream.of(whole.variants().get(0).name()),
-                        whole.told().questions().stream().map(Told.Question::variant))
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .toList();
-        Overrides some = new Overrides(List.of(), null, asked);
+
+        Overrides some =
+                new Overrides(List.of(), null, List.of(whole.variants().get(0).name()));
         Loaded loaded = ScenarioLoader.load(source, some);
         String request = Embedded.of(source, some, whole.name(), VERSION, whole.seed());
         return new Site.Part("lessons", loaded, "anachron run " + whole.name(), request);

@@ -2,100 +2,40 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
-import java.util.List;
+import com.microsoft.playwright.options.ReducedMotion;
+
+import dev.anachron.library.Library;
+import dev.anachron.load.course.LessonScript;
+import dev.anachron.load.course.Syllabus;
+import dev.anachron.result.SiteFolder;
+import dev.anachron.run.Judgement;
+import dev.anachron.search.sweep.Experiment;
+import dev.anachron.teach.course.Courses;
+import dev.anachron.teach.course.Site;
+import dev.anachron.teach.course.SiteMap;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The questions that a page derives for a variant about which its author asks nothing. */
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Scripted lessons, the questions about a report, and an embedded run. */
 @ExtendWith(Screens.class)
 @Tag("long")
 class LessonTest {
-    @Test
-    void whatHasNotHappenedIsHiddenUntilItWasPredicted(Screen screen) {
-        try (Opened opened =
-                screen.open(screen.pages().dethroned(), "#variant-2@1s").ready()) {
-            opened.press("l");
-            assertThat(opened.page().locator(".question").textContent())
-                    .contains("The set-up", "Three nodes run Raft");
-            opened.press("Enter");
-            Page page = opened.page();
-            Locator card = page.locator(".question");
-            assertThat(card.locator(".count").textContent()).startsWith("Question 1 of ");
-            assertThat(opened.in(2, ".why").isVisible()).isFalse();
-            assertThat(opened.in(2, ".reason").isVisible()).isFalse();
-            Locator view = opened.view(2, "transcript");
-            assertThat(view.locator("td:first-child").allTextContents())
-                    .isNotEmpty()
-                    .allSatisfy(time ->
-                            assertThat(seconds(time)).isLessThanOrEqualTo(opened.seconds()));
-            String answer = (String) page.evaluate(
-                    "Anachron.lesson.asked[0].kind + ' ' + Anachron.lesson.asked[0].right");
-            assertThat(answer).startsWith("leader n");
-            assertThat(view.textContent()).doesNotContain("becomes leader");
-            double before = opened.seconds();
-
-            String right = answer.substring("leader ".length());
-            choice(card, right).click();
-            opened.until("!Anachron.stage.playing");
-            assertThat(card.locator("h2").textContent()).isEqualTo("✓ " + right + ", as you said.");
-            assertThat(opened.seconds()).isGreaterThan(before);
-
-            choice(card, "Next").click();
-            opened.settle();
-            assertThat(card.locator(".count").textContent()).startsWith("Question 2 of ");
-            String wrong = (String) page.evaluate("Anachron.lesson.asked[1].choices.find("
-                    + "one => one !== Anachron.lesson.asked[1].right)");
-            choice(card, wrong).click();
-            assertThat(card.locator("h2").textContent()).startsWith("✕ The right answer is ");
-            opened.press("l");
-            assertThat(card.isVisible()).isFalse();
-            assertThat(opened.in(2, ".why").isVisible()).isTrue();
-        }
-    }
-
-    /** Neither the drawings nor anything that is written, also for those who listen. */
-    @Test
-    void nothingTellsTheAnswerBeforeItIsGiven(Screen screen) {
-        try (Opened opened =
-                screen.open(screen.pages().dethroned(), "#variant-2@1s").ready()) {
-            Page page = opened.page();
-            opened.seeAll();
-            page.evaluate(DRAWN);
-            opened.press("l");
-            for (int question = 0; question < 3; question++) {
-                page.evaluate(
-                        "number => { drawn = []; Anachron.lesson.next(number, 0); }", question);
-                opened.seeAll();
-                opened.view(2, "timeline");
-                String right = asked(page, question, "right");
-                String told = String.valueOf(page.evaluate("drawn.join('\\n')"));
-                assertThat(told).contains("c1");
-                if (asked(page, question, "kind").equals("leader")) {
-                    assertThat(told).doesNotContain(right + " leads");
-                } else {
-                    assertThat(told).doesNotContain("→ " + right);
-                    assertThat(opened.view(2, "messages")
-                                    .locator("canvas")
-                                    .getAttribute("aria-label"))
-                            .doesNotContain("old value");
-                }
-                assertThat(page.locator(
-                                        ":is(.badge.bad, .violation, .beside):not(#legend *):visible")
-                                .count())
-                        .isZero();
-                assertThat(page.evaluate("Array.from(document.querySelectorAll('.strip"
-                                + " canvas'), one => one.getAttribute('aria-label'))"
-                                + ".filter(told => told.includes('old value')).length"))
-                        .isEqualTo(0);
-            }
-        }
-    }
 
     /** The answer of a read is not on its way yet, and whoever leads from the beginning is no question. */
     @ParameterizedTest
@@ -114,9 +54,7 @@ class LessonTest {
     private static final String OPEN_QUESTIONS = """
             () => Anachron.stage.films.flatMap(film => {
               Anachron.stage.film = film;
-              Anachron.lesson.toggle();
-              const asked = Anachron.lesson.asked;
-              Anachron.lesson.toggle();
+              const asked = Anachron.questions(Anachron.stage);
               return asked.map((question, place) => {
                 const many = question.choices.filter(choice => /^[[{]/.test(choice)).length;
                 const leading = film.moments.filter(moment => moment.kind === 'leader'
@@ -135,32 +73,127 @@ class LessonTest {
               }).flat();
             }).join('; ')""";
 
-    /** Keeps what is written into drawings. */
-    private static final String DRAWN = """
-            () => {
-              window.drawn = [];
-              const write = CanvasRenderingContext2D.prototype.fillText;
-              CanvasRenderingContext2D.prototype.fillText = function (text, x) {
-                if (!this.canvas.closest('[data-view=clocks]')) {
-                  drawn.push(text);
-                }
-                return write.apply(this, arguments);
-              };
-            }""";
-
-    private static String asked(Page page, int question, String what) {
-        return String.valueOf(page.evaluate(
-                "([number, what]) => Anachron.lesson.asked[number][what]",
-                List.of(question, what)));
+    private static NewContextOptions phone() {
+        return new NewContextOptions().setViewportSize(390, 664);
     }
 
-    private static double seconds(String time) {
-        return Double.parseDouble(time.replace("s", ""));
+    /** The stored file shows whether each card's words fit its picture. */
+    @Test
+    void theLessonsShowWhatTheySay(Screen screen, @TempDir Path folder) throws Exception {
+        Library library = new Library();
+        Syllabus course = Courses.shipped(library.names());
+        Map<String, LessonScript> scripts = new LinkedHashMap<>();
+        for (Syllabus.Lesson lesson : course.lessons()) {
+            scripts.put(
+                    lesson.scenario(), LessonScript.read(Objects.requireNonNull(lesson.steps())));
+        }
+        try (SiteFolder files = SiteFolder.begin(folder.resolve("site"))) {
+            Site site = new Site(
+                    files,
+                    folder,
+                    "test",
+                    new SiteMap(
+                            course, List.copyOf(scripts.keySet()), List.of(), List.of(), scripts),
+                    "");
+            for (String name : List.of("price-of-distance", "load-knee")) {
+                site.write(name, Experiment.of(library.find(name)));
+            }
+            for (var script : scripts.entrySet()) {
+                assertThat(site.write(script.getKey(), script.getValue()))
+                        .as(script.getKey())
+                        .isEqualTo(Judgement.Outcome.MET);
+            }
+            site.finish(List.of(), null);
+        }
+        List<String> cards = new ArrayList<>();
+        for (String name : scripts.keySet()) {
+            try (Opened opened = screen.open(
+                    folder.resolve("site").resolve(SiteMap.lessonPage(name)), "", phone())) {
+                cards.add("# " + name);
+                cards.addAll(Student.finishLesson(opened.ready()));
+            }
+        }
+        Path stored = Path.of("src/test/resources/browser/lessons.txt");
+        if ("rewrite".equals(System.getProperty("anachron.golden"))) {
+            Files.write(stored, cards);
+        }
+        assertThat(stored)
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(String.join("\n", cards));
+        try (Opened opened = screen.open(folder.resolve("site/experiments/load-knee.html"))) {
+            opened.isAccessible();
+        }
+
+        List<LessonScript.Step> asked = scripts.values().stream()
+                .flatMap(one -> one.steps().stream())
+                .filter(step -> !step.ask().isEmpty())
+                .toList();
+        for (int place = 0; place < 3; place++) {
+            int always = place;
+            assertThat(asked.stream()
+                            .filter(step -> step.choices()
+                                    .get(Math.min(always, step.choices().size() - 1))
+                                    .equals(step.answer())))
+                    .hasSizeLessThan(asked.size() * 6 / 10);
+        }
     }
 
-    private static Locator choice(Locator card, String text) {
-        return card.locator("button")
-                .filter(new Locator.FilterOptions().setHasText(text))
-                .first();
+    @Test
+    void aReportTellsNothingBeforeTheChoice(Screen screen) {
+        try (Opened opened =
+                screen.open(screen.pages().dethroned(), "#predict", phone()).ready()) {
+            List<String> cards = Student.finishLesson(opened);
+            String story = opened.in(1, "> .about").textContent().strip();
+            assertThat(cards)
+                    .filteredOn(card -> card.contains(story))
+                    .isNotEmpty()
+                    .allMatch(card -> card.startsWith("✓") || card.startsWith("✕"));
+            assertThat(cards).anyMatch(card -> card.contains("got old "));
+            opened.isAccessible();
+            opened.page().locator(".choices :text('Close')").click();
+            assertThat(opened.page().locator("header .lead").isVisible()).isTrue();
+            opened.isAccessible();
+        }
+    }
+
+    @Test
+    void theAnswerIsHiddenWhileThePageLoads(Screen screen, @TempDir Path folder) throws Exception {
+        String page = Files.readString(screen.pages().dethroned());
+        try (Opened opened = screen.open(
+                Files.writeString(
+                        folder.resolve("half.html"), page.substring(0, page.indexOf("</main>"))),
+                "#predict")) {
+            assertThat(opened.page().locator("header .lead").textContent()).isNotBlank();
+            assertThat(opened.page().locator("body").innerText()).isBlank();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'#predict', 900, 520", "'#embed=local@2.3s', 900, 520", "'#embed@1s', 360, 360"})
+    void aFrameShowsTheWholeClusterAndLeavesItsHostAlone(
+            String fragment, int width, int height, Screen screen) throws Exception {
+        Path notes = Files.writeString(
+                screen.pages().dethroned().resolveSibling("notes.html"),
+                "<p style='height:1500px'>Notes</p><iframe width=%s height=%s></iframe>"
+                        .formatted(width, height));
+        try (Opened opened = CourseTest.withLinks(screen.open(notes))) {
+            Page page = opened.page();
+            page.emulateMedia(
+                    new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
+            page.evaluate(
+                    "to => document.querySelector('iframe').src = to", "report.html" + fragment);
+            page.frameLocator("iframe").locator(".walkthrough").waitFor();
+            opened.settle();
+            assertThat(page.evaluate("scrollY + document.activeElement.tagName"))
+                    .isEqualTo("0BODY");
+            page.locator("iframe").scrollIntoViewIfNeeded();
+            page.frameLocator("iframe").locator(".walkthrough [data-party=n3]").click();
+            assertThat(page.frameLocator("iframe")
+                            .locator(".walkthrough .fields")
+                            .textContent())
+                    .contains("term: ");
+            opened.settle();
+            assertThat(page.frames().get(1).evaluate(Student.ALL_IN_SIGHT)).isEqualTo(true);
+        }
     }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+
+import dev.anachron.text.Resources;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,7 +53,8 @@ final class Opened implements AutoCloseable {
         context.onPage(other -> troubles.add("a new page: " + other.url()));
         context.route("**/*", route -> {
             String url = route.request().url().replaceFirst("#.*", "");
-            if (url.equals(address)) {
+            if (url.equals(address)
+                    || url.matches("(file|http://localhost):.*/site\\.(js|css)\\?\\w+")) {
                 route.resume();
             } else {
                 troubles.add("request: " + url);
@@ -158,5 +162,14 @@ final class Opened implements AutoCloseable {
             until("!window.anachron || !window.anachron.open");
             page.waitForTimeout(50);
         }
+    }
+
+    /** Nothing on the page as it is now is a serious or critical barrier for axe-core. */
+    void isAccessible() {
+        page.evaluate(Resources.text(Opened.class, "/axe.min.js") + "; 0");
+        assertThat((List<?>) page.evaluate("""
+    axe.run({ preload: false, resultTypes: ['violations'], rules: { 'label-content-name-mismatch': { enabled: true } } })
+      .then(all => all.violations.filter(one => ['serious', 'critical'].includes(one.impact))
+        .map(one => one.id + ': ' + one.nodes.slice(0, 3).map(node => node.html.slice(0, 120))))""")).as(page.url()).isEmpty();
     }
 }

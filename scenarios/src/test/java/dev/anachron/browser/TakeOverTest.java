@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
@@ -17,16 +18,18 @@ import dev.anachron.run.Runs;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.function.UnaryOperator;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** A reader takes over a run. */
 @ExtendWith(Screens.class)
@@ -66,6 +69,45 @@ class TakeOverTest {
             click(opened, "Undo setting");
             choose(opened, right);
             assertThat(progress(opened)).isEqualTo("solved");
+        }
+    }
+
+    @Test
+    void aFalseRemedyIsAttackedAndATrueOneIsKept(Screen screen) throws Exception {
+        try (Opened opened =
+                screen.running(written(challenge("monotonic-reads").withCounterattacks()), "")) {
+            Page page = opened.page();
+            current(opened);
+            click(
+                    opened,
+                    "n3; n3: Cut off from n1, n2; +1 s; c2; c2: Write x = 2 at n2; +1 s; c2: Read x at n2; +0.1 s; c2: Read x at n3; +0.1 s");
+            assertThat(progress(opened)).isEqualTo("reached");
+            opened.isAccessible();
+            choose(opened, "c2.guarantee=read-your-writes");
+            assertThat(page.locator(".walkthrough .term").textContent())
+                    .isEqualTo("Your setting stops your attack. Watch this one.");
+            while (page.locator(".walkthrough .ways").count() == 0) {
+                page.locator(".walkthrough .next").click();
+            }
+            assertThat(page.locator(".walkthrough [data-party=c2]").textContent())
+                    .contains("got old 1");
+            page.locator(".walkthrough .next").click();
+            assertThat(progress(opened)).isEqualTo("countered");
+            assertThat(page.evaluate("Anachron.resultsText()")).isEqualTo("No results yet.");
+            choose(opened, "c2.guarantee=monotonic-reads");
+            opened.until("Anachron.resultsText().includes(location.hash)");
+            page.reload();
+            assertThat(progress(opened)).isEqualTo("solved");
+        }
+    }
+
+    @Test
+    void aVoteSaysWhetherItIsGranted(Screen screen) throws Exception {
+        try (Opened opened = screen.running(exercise("dethroned-leader"), "")) {
+            current(opened);
+            click(opened, "n1; n1: Fire; until VoteReply: yes; VoteReply: yes");
+            assertThat(opened.page().locator(".takeover .fields").textContent())
+                    .isEqualTo("VoteReply term=2 granted");
         }
     }
 
@@ -186,7 +228,8 @@ class TakeOverTest {
     private static Locator button(Opened opened, String name) {
         return opened.page()
                 .locator(".takeover")
-                .locator("button[aria-label^='" + name + "'], button:text-is('" + name + "')")
+                .locator("button[data-party='" + name + "'], button[aria-label^='" + name
+                        + "'], button:text-is('" + name + "')")
                 .first();
     }
 
@@ -206,9 +249,16 @@ class TakeOverTest {
     }
 
     private Path exercise(String scenario) throws Exception {
-        ChallengePage page = ChallengePage.all(
+        return written(challenge(scenario));
+    }
+
+    private static ChallengePage challenge(String scenario) throws Exception {
+        return ChallengePage.all(
                         Courses.shipped(LIBRARY.names()), Map.of(scenario, LIBRARY.find(scenario)))
                 .get(0);
+    }
+
+    private Path written(ChallengePage page) throws Exception {
         Site.Part part = page.part("test");
         Report report = Runs.shown(Runs.report(
                 part.loaded().scenario(),

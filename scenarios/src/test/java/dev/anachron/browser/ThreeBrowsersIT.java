@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import tools.jackson.databind.json.JsonMapper;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The pages of the built jar run its engines in Chromium, Firefox and WebKit. Screenshots go to {@code target}. */
 @Tag("package")
@@ -90,8 +93,8 @@ class ThreeBrowsersIT {
         browser.until(TAKEN_OVER);
         for (String name : List.of("n2", "n2: Crash", "+1 s")) {
             browser.click(
-                    "//*[contains(@class, 'takeover')]//button[starts-with(@aria-label, '%s') or . = '%s']"
-                            .formatted(name, name));
+                    "//*[contains(@class, 'takeover')]//button[@data-party = '%1$s' or @aria-label = '%1$s' or . = '%1$s']"
+                            .formatted(name));
             browser.until(TAKEN_OVER);
         }
         Path saved = Files.writeString(

@@ -2,6 +2,9 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,8 +19,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** An installed browser, driven by W3C WebDriver. Playwright drives only its own builds of Firefox and WebKit. */
 final class WebDriver implements AutoCloseable {
@@ -99,6 +100,16 @@ final class WebDriver implements AutoCloseable {
 
     void open(Path page) throws Exception {
         post("/url", Map.of("url", page.toUri().toString()));
+    }
+
+    /** Opens a page in a frame of this size, to which all further commands go. */
+    void openFramed(Path page, int width, int height) throws Exception {
+        post("/window/rect", Map.of("width", width + 200, "height", height + 200));
+        open(Files.writeString(
+                page.resolveSibling("frame.html"),
+                "<iframe src='%s' width=%s height=%s></iframe>"
+                        .formatted(page.getFileName(), width, height)));
+        post("/frame", Map.of("id", 0));
     }
 
     /** The value of an expression, as text. */

@@ -14,15 +14,17 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.ReportSummary;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /** The first screen of a scenario without an author's text says what happened and why, in words. */
 @Tag("slow")
@@ -32,23 +34,23 @@ class DerivedAnswersTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            deadlock    |                                | .*abort.*, because .*wait.*
-            deadlock    | expect={}                      | .*abort.*, because .*wait.*
-            geo-ryw     |                                | mia .*, because .*au.*400 ms.*
-            skewed-lww  |                                | With n1's clock 500 ms ahead, .*, because .*clock.* With exact clocks, no read .*
-            slow-tail   |                                | With R=1 and W=3, .*, because .*n3.*94.7 ms .clients skipped 57 of 153 writes., against 18.7 ms with R=2 and W=2.
-            two-of-five |                                | .*no answer for 3.2.*, because .*majority.*
-            two-of-five | expect={}                      | .*no answer for 3.2.*, because .*majority.*
+            deadlock    |                                | There was a deadlock: T1 waited for T2's lock on b, and .*
+            deadlock    | expect={}                      | There was a deadlock: T1 waited for T2's lock on b, and .*
+            geo-ryw     |                                | mia .*Replicate .*au.*400 ms.*
+            skewed-lww  |                                | With n1's clock 500 ms ahead, .*by its clock.* With exact clocks, no read .*
+            slow-tail   |                                | With R=1 and W=3, .*network between n1 and n3.*94.7 ms .clients skipped 57 of 153 writes., against 18.7 ms with R=2 and W=2.
+            two-of-five |                                | .*no answer for 3.2.*majority, because n1, n2 and n3 were down.*
+            two-of-five | expect={}                      | .*no answer for 3.2.*majority, because n1, n2 and n3 were down.*
             two-of-five | expect={ linearizable: holds } | The store answered like a single copy, despite .*no answer for 3.2.*
             """)
-    void theAnswerNamesTheCauseInTwoSentences(String name, @Nullable String set, String pattern)
+    void theAnswerNamesTheCauseInFewSentences(String name, @Nullable String set, String pattern)
             throws Exception {
         String answer = new ReportSummary(set == null ? report(name) : report(name, set))
                 .answer()
                 .text();
 
         assertThat(answer).matches(pattern);
-        assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(2);
+        assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(5);
     }
 
     @ParameterizedTest(name = "{0}")

@@ -36,6 +36,9 @@ import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.workload.Recipe;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -49,7 +52,6 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated world of one run: its clock and queue, its network, processes and faults. One thread makes one event
@@ -109,6 +111,9 @@ final class Kernel implements FaultCounters {
     Kernel(Setup setup, long seed, Recorder recorder, @Nullable Watch watch) {
         this.seed = seed;
         this.watch = watch;
+        if (watch != null) {
+            setup.script().forEach(step -> watch.values.use(step.command()));
+        }
         this.setup = setup;
         this.recorder = recorder;
         this.random = RandomStream.root(seed);
@@ -486,6 +491,7 @@ final class Kernel implements FaultCounters {
     /** The effects of a handler were applied, or the process has crashed. */
     void changed(SimProcess process) {
         if (watch != null && process.index < setup.cluster().nodes().size()) {
+            watch.values.follow(history.operations());
             watch.changed(loop.nowNanos(), process);
         }
     }

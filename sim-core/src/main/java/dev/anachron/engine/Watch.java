@@ -5,12 +5,14 @@ import dev.anachron.spi.NodeState.Field;
 import dev.anachron.spi.NodeState.Lease;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.States;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records how the states of nodes change, after each of their handlers. At moments that are not
@@ -20,6 +22,7 @@ final class Watch {
     private static final NodeState DOWN =
             new NodeState("", 0, false, List.of(), List.of(), RoleKind.OTHER);
 
+    final LocalValues values = new LocalValues();
     private final LongPredicate wanted;
     private final Map<SimProcess, Seen> nodes = new LinkedHashMap<>();
     private final List<States.Change> changes = new ArrayList<>();
@@ -69,6 +72,7 @@ final class Watch {
         seen.state = now;
         compare(process, seen.atNanos, before, now);
         lookAtTimers(process, seen);
+        values.look(seen.atNanos, process);
     }
 
     private void lookAtTimers(SimProcess process, Seen seen) {
@@ -152,6 +156,7 @@ final class Watch {
     }
 
     States states() {
-        return new States(List.copyOf(changes), List.copyOf(leases), List.copyOf(timeouts));
+        return new States(
+                List.copyOf(changes), List.copyOf(leases), List.copyOf(timeouts), values.changes());
     }
 }

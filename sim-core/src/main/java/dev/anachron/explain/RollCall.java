@@ -54,7 +54,8 @@ public record RollCall(
             @Nullable FaultChanged fault,
             String why,
             @Nullable Response answer,
-            @Nullable Part delay) {
+            @Nullable Part delay,
+            boolean received) {
         /** An answer that was only on its usual way kept no one waiting for long. */
         public boolean isObstacle() {
             return fate != Fate.RECEIVED

@@ -2,8 +2,10 @@ package dev.anachron.spi;
 
 import dev.anachron.base.Described;
 import dev.anachron.base.RandomStream;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * A message from one node or client to another. The messages of a protocol are records of one sealed interface. Each
@@ -38,5 +40,15 @@ public interface Message extends Described {
      */
     default @Nullable Message forged(RandomStream random) {
         return null;
+    }
+
+    /** Whether this reply counts towards a quorum even if its sender kept other data. */
+    default boolean isAcknowledgement() {
+        return false;
+    }
+
+    /** A word that pictures show beside the type, such as the {@code yes} of a vote; empty for none. */
+    default String gist() {
+        return "";
     }
 }

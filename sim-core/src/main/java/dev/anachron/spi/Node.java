@@ -1,8 +1,11 @@
 package dev.anachron.spi;
 
 import dev.anachron.base.NodeId;
-import java.util.List;
+import dev.anachron.base.Value;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * One participant of a protocol. Its handlers are called one after the other, and each runs to its end. A handler
@@ -54,5 +57,10 @@ public interface Node {
     /** The state at this moment, for faults that strike a leader and for reports. */
     default NodeState state() {
         return new NodeState("node", 0, false, List.of(), List.of(), RoleKind.OTHER);
+    }
+
+    /** The value of an object in this node's own copy, for pictures; null if the node does not say. It must change nothing. */
+    default @Nullable Value localValue(String key) {
+        return null;
     }
 }

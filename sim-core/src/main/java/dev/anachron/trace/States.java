@@ -1,11 +1,14 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * The states of nodes during a run, as they describe themselves: every change of a field, in the
@@ -15,7 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param leases the leases that began, were extended, or ended early
  * @param timeouts the changes of each node's longest running timer
  */
-public record States(List<Change> changes, List<Leased> leases, List<Timeout> timeouts) {
+public record States(
+        List<Change> changes,
+        List<Leased> leases,
+        List<Timeout> timeouts,
+        List<LocalValue> values) {
+    /** Without values. */
+    public States(List<Change> changes, List<Leased> leases, List<Timeout> timeouts) {
+        this(changes, leases, timeouts, List.of());
+    }
 
     /** Without time-outs. */
     public States(List<Change> changes, List<Leased> leases) {
@@ -69,4 +80,8 @@ public record States(List<Change> changes, List<Leased> leases, List<Timeout> ti
     public boolean isEmpty() {
         return changes.isEmpty();
     }
+
+    /** An object in a node's own copy, from a moment on; null while the node is down. */
+    public record LocalValue(
+            long atNanos, NodeId node, String key, @Nullable Value value) {}
 }

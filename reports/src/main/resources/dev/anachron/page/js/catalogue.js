@@ -2,41 +2,21 @@
 (function () {
   'use strict';
 
-  var KEY = 'anachron-solved';
-
-  /** What is remembered in this browser: by lesson, the numbers of its solved exercises. */
-  function read() {
-    try {
-      return JSON.parse(localStorage.getItem(KEY)) || {};
-    } catch (failure) {
-      return {}; // a browser may refuse to remember anything
-    }
-  }
-
-  Anachron.solved = {
-    of: function (lesson) {
-      var numbers = read()[lesson];
-      return Array.isArray(numbers) ? numbers : [];
-    },
-
-    add: function (lesson, number) {
-      var all = read();
-      var numbers = Anachron.solved.of(lesson);
-      if (numbers.indexOf(number) < 0) {
-        all[lesson] = numbers.concat(number);
-        try {
-          localStorage.setItem(KEY, JSON.stringify(all));
-        } catch (failure) { /* then the mark lasts as long as the page */ }
-      }
-    }
-  };
-
   function ticks() {
+    document.querySelectorAll('[data-score]').forEach(function (link) {
+      var result = Anachron.resultOf(link.getAttribute('href').split('#')[0]);
+      link.textContent = result ? 'Again (' + result.text + ')' : 'Begin';
+    });
+    document.querySelectorAll('[data-results]').forEach(function (button) {
+      button.hidden = false;
+      button.onclick = Anachron.copyResults;
+    });
     document.querySelectorAll('[data-challenge]').forEach(function (link) {
-      link.classList.toggle('solved', Anachron.solved.of(link.dataset.challenge).length > 0);
+      link.classList.toggle('solved', Anachron.solvedOf(link.dataset.challenge).length > 0);
+      link.hash = Anachron.resultOf(link.dataset.challenge + ' 1')?.link.split('#')[1] ?? '';
     });
     document.querySelectorAll('[data-exercises]').forEach(function (link) {
-      var solved = Anachron.solved.of(link.dataset.exercises).length;
+      var solved = Anachron.solvedOf(link.dataset.exercises).length;
       if (solved > 0) {
         link.plain = link.plain || link.textContent;
         link.textContent = link.plain + ' (' + solved + ' solved)';

@@ -93,8 +93,23 @@
     if (operation !== NONE && messages.answer[row] !== NONE) {
       return operations.kind[operation] === 0 ? film.word(messages.answer[row]) : 'done';
     }
-    return film.word(messages.type[row]);
+    return [messages.type[row], messages.answer[row]].map(word => film.word(word)).filter(Boolean).join(': ');
   }
+
+  /**
+   * @param {!Anachron.Film} film
+   * @param {number} row
+   * @param {?PlainPicture} plain
+   * @return {string} empty if a lesson leaves the message out
+   */
+  Anachron.messageLabel = function (film, row, plain) {
+    const { from, to, answer } = film.messages;
+    const name = nameOf(film, row);
+    if (plain === null || film.parties[from[row]].client) {
+      return name;
+    }
+    return film.parties[to[row]].client ? (answer[row] === NONE ? 'no' : name) : plain.messages[name] ?? '';
+  };
 
   /**
    * A message that will be lost travels like any other until then.

@@ -116,7 +116,7 @@
       line('role', state.role, detail.role, width * 1.1),
       line('value', state.value, detail.value, width),
       size === 'little' && state.value !== '' ? null : log(fitting(state.log, detail.term, width)),
-      size === 'large' && state.timeout ? line('timer', state.timeout.name, LEAST_LETTERS, width) : null];
+      size === 'large' && state.timeout?.name ? line('timer', 'timer: ' + state.timeout.name, LEAST_LETTERS, width) : null];
   }
 
   /**
@@ -137,7 +137,7 @@
   function description(state) {
     const last = state.log[state.log.length - 1];
     return [state.name, state.client && 'client', state.role, state.era, state.value, last && 'log up to ' + last.slot,
-      state.timeout && state.timeout.name + ' in ' + Anachron.span(state.timeout.leftNanos), ...state.notes]
+      state.timeout && (state.timeout.name || 'time-out') + ' in ' + Anachron.span(state.timeout.leftNanos), ...state.notes]
       .filter(Boolean).join(', ');
   }
 
@@ -191,7 +191,7 @@
       const text = description(state);
       return sketch('button', { key: 'party ' + state.party, type: 'button', 'data-party': state.name, style: placed(box),
         class: ['party', state.client && 'client', state.look, state.wrong && 'wrong'].filter(Boolean).join(' '),
-        'aria-pressed': chosen, 'aria-label': text, title: text },
+        'aria-pressed': chosen, title: text },
       [state.timeout && size !== 'tiny' ? ring(box, state.timeout) : null, ...lines(state, box, size)]);
     }
 

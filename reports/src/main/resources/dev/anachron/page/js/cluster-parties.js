@@ -26,22 +26,25 @@
      * @param {number} party
      * @param {number} at
      * @param {string} key the object of interest; empty for none
+     * @param {?PlainPicture} plain
      * @return {!PartyState}
      */
-    state(party, at, key) {
+    state(party, at, key, plain) {
       const { film, inside } = this;
       const client = film.parties[party].client;
       const look = this.look(party, at);
-      const log = this.logEnd(party, at);
+      const draws = (/** string */ detail) => plain === null || plain.draws.includes(detail);
+      const log = draws('logs') ? this.logEnd(party, at) : [];
       const row = this.lastOperation(party, at);
+      const timeout = look === 'down' || !draws('timers') ? null : inside.timeout(party, at);
       return {
         party, client, look, log,
         name: film.name(party),
-        role: look === 'outvoted' ? 'thinks it leads' : inside.condition(party, at),
-        era: inside.fieldsOf(party, 'EPOCH').length > 0 ? inside.era(party, at) : '',
-        value: client ? this.progress(row, at) : this.held(party, at, key) || this.firstField(party, at, log),
+        role: !draws('roles') && look !== 'down' && look !== 'paused' ? '' : look === 'outvoted' ? 'thinks it leads' : inside.condition(party, at),
+        era: draws('terms') && inside.fieldsOf(party, 'EPOCH').length > 0 ? inside.era(party, at) : '',
+        value: client ? this.progress(row, at) : this.held(party, at, key) || (plain ? '' : this.firstField(party, at, log)),
         wrong: row !== NONE && film.operations.returned[row] <= at && film.operations.mark[row] === OLD_VALUE,
-        timeout: look === 'down' ? null : inside.timeout(party, at),
+        timeout: timeout && plain ? { ...timeout, name: '' } : timeout,
         notes: this.notes(party, at)
       };
     }
@@ -156,7 +159,11 @@
       if (outcome !== 'ok') {
         return outcome === 'fail' ? 'failed' : 'no answer';
       }
-      return operations.result[row] === NONE ? '✓ ' + call : 'got ' + film.word(operations.result[row]);
+      const result = film.word(operations.result[row]);
+      if (operations.kind[row] === 0) {
+        return (operations.mark[row] === OLD_VALUE ? 'got old ' : 'got ') + result;
+      }
+      return '✓ ' + (result || call);
     }
   };
 }());

@@ -11,6 +11,11 @@
   const LINGER = { share: 0.012, leastNanos: 4e6, mostNanos: 30e6 };
   /** The height of the bars above and below the picture. */
   const BARS = 190;
+  const CAPTION = 34;
+  /** A large cluster scrolls before it gets smaller than this. */
+  const LEAST_SCALE = 0.45;
+  /** A smaller room gets a picture of this size, scaled down. */
+  const LEAST = { width: 340, height: 370 };
 
   /**
    * The picture's size in its own pixels, and how many of the screen's each of them takes.
@@ -26,6 +31,15 @@
     const wanted = narrow ? (nodes <= 2 ? 300 : 370) : nodes <= 2 ? 360 : nodes <= 4 ? 470 : 560;
     return { width: Math.max(240, Math.floor(boxWidth / scale)), scale,
       height: Math.round(Math.max(300, Math.min(wanted, free / scale))) };
+  }
+
+  /**
+   * @param {!HTMLElement} box one whose size does not depend on the picture
+   * @return {{width: number, height: number, scale: number}}
+   */
+  function roomToFit({ clientWidth, clientHeight }) {
+    const scale = Math.min(Math.max(1, Math.min(clientWidth / 760, clientHeight / 500)), clientWidth / LEAST.width, clientHeight / LEAST.height);
+    return { width: Math.floor(clientWidth / scale), height: Math.min(560, Math.floor(clientHeight / scale) - CAPTION), scale };
   }
 
   class ClusterView {
@@ -47,7 +61,6 @@
       // A view of another film takes over the elements, so the focus stays and the parties glide to their new places.
       this.figure = /** @type {!HTMLElement} */ (box.querySelector('.cluster') || box.appendChild(document.createElement('figure')));
       this.figure.className = 'cluster';
-      this.figure.onclick = event => this.choose(/** @type {!Element} */ (event.target));
       box.parentElement.querySelectorAll('.marks [data-of]').forEach(legend => {
         legend.hidden = (legend.dataset.of === 'logs' ? Anachron.inside(film).logs.size : film.reigns.length) === 0;
       });
@@ -127,7 +140,8 @@
       const linger = Math.max(LINGER.leastNanos, Math.min((span[1] - span[0]) * LINGER.share, LINGER.mostNanos));
       const rank = (/** !Flight */ flight) => (flight.told ? 0 : flight.phase === 'lost' ? 2 : 1);
       return Anachron.clusterFlights(this.film, at, linger, told)
-        .filter(flight => flight.from !== flight.to && layout.cards.has(flight.from) && layout.cards.has(flight.to))
+        .map(flight => ({ ...flight, name: Anachron.messageLabel(this.film, flight.row, this.stage.plain) }))
+        .filter(flight => flight.name !== '' && flight.from !== flight.to && layout.cards.has(flight.from) && layout.cards.has(flight.to))
         .sort((a, b) => rank(a) - rank(b) || a.row - b.row);
     }
 
@@ -137,7 +151,7 @@
      * @return {!Sketch} the network's faults, and what is left out
      */
     caption(grips, messages) {
-      const faults = grips.map(grip => this.film.faults[grip.fault].what).join('; ');
+      const faults = this.stage.plain ? '' : grips.map(grip => this.film.faults[grip.fault].what).join('; ');
       const omitted = this.film.windowAt(this.stage.at) === null ? 'This moment was not recorded' : [
         this.clients.length > MOST_CLIENTS && `${MOST_CLIENTS} of ${this.clients.length} clients`,
         messages > MOST_MESSAGES && `${MOST_MESSAGES} of ${messages} messages`].filter(Boolean).join(', ');
@@ -148,23 +162,30 @@
     /** @return {void} */
     draw() {
       const { film, stage: { at } } = this;
-      const room = roomIn(this.box.clientWidth, this.nodes.length);
+      const fitted = this.box.classList.contains('fitted');
+      if (fitted && this.box.clientWidth * this.box.clientHeight === 0) {
+        return;
+      }
+      const room = fitted ? roomToFit(this.box) : roomIn(this.box.clientWidth, this.nodes.length);
       const subject = this.subject();
       const clients = this.shownClients(subject.parties);
       const grips = Anachron.inside(film).gripsAt(at);
       const marks = this.place(room, clients, grips);
       const layout = marks.layout;
       const painter = new Anachron.ClusterPainter(film.parties, layout);
-      const states = [...this.nodes, ...clients].map(party => this.parties.state(party, at, subject.key));
+      const states = [...this.nodes, ...clients].map(party => this.parties.state(party, at, subject.key, this.stage.plain));
       const flights = this.flights(subject.messages, layout);
       const traffic = marks.traffic(flights.slice(0, MOST_MESSAGES), painter.tags(states), one => painter.labelWidth(one));
       this.figure.setAttribute('aria-label', 'The cluster at ' + Anachron.moment(at));
       this.figure.classList.toggle('tall', layout.height > room.height);
-      this.figure.style.zoom = room.scale;
+      this.figure.style.zoom = fitted ? Math.max(Math.min(room.scale, LEAST_SCALE), Math.min(room.scale, this.box.clientHeight / (layout.height + CAPTION))) : room.scale;
+      this.figure.style.width = fitted ? room.width + 'px' : '';
+      this.figure.onclick = event => this.choose(/** @type {!Element} */ (event.target));
       Anachron.patch(this.figure, [
         this.caption(grips, flights.length),
         sketch('div', { key: 'field', class: 'field ' + layout.size.name, style: `height:${layout.height}px` },
-          painter.picture(states, traffic, (kind, id) => this.isChosen(kind, id)))]);
+          painter.picture(states, traffic, (kind, id) => this.isChosen(kind, id))),
+        fitted || this.stage.film !== film ? null : Anachron.inspect(this.stage)].filter(Boolean));
     }
   }
 

@@ -28,7 +28,8 @@
     exercises.editor.querySelector('.tools').after(exercises.verdict);
     exercises.tasks = given.map(function (exercise, i) { return exercises.task(list, exercise, i + 1); });
     exercises.ways = Anachron.make(exercises.verdict, 'p', 'ways');
-    Anachron.lesson.onward(exercises.ways);
+    exercises.ways.append(...Anachron.onwardLinks().map(link => link.cloneNode(true)));
+    Anachron.press(exercises.ways, 'Copy my results', Anachron.copyResults);
     exercises.ask(experiment.original.questions || []);
     experiment.on(function () { exercises.check(); });
     exercises.check();
@@ -70,7 +71,7 @@
         Anachron.make(details, 'summary', '', question.ask);
         var answer = Anachron.make(details, 'p', '', question.answer + ' ');
         if (question.proven) {
-          Anachron.make(answer, 'a', '', 'The lesson shows it.').href = lesson + '.html';
+          Anachron.make(answer, 'a', '', 'A run shows it.').href = lesson + '.html';
         }
       });
     },
@@ -136,7 +137,7 @@
       });
       if (attempt.solved) {
         task.item.className = 'solved'; // it stays, since the next task may need another scenario
-        Anachron.solved.add(this.lesson, task.number);
+        Anachron.fragment(this.experiment).then(changes => Anachron.keepSolution(this.lesson, task.number, task.exercise.task, '#' + changes));
       }
     },
 

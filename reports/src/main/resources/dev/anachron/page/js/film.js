@@ -257,7 +257,7 @@
       var operations = this.operations;
       var outcome = this.word(operations.outcome[row]);
       var asked = this.name(operations.client[row]) + ' ' + this.word(operations.call[row]);
-      return Anachron.lesson.hides(operations.returned[row]) ? asked : asked
+      return asked
         + (operations.result[row] === NONE ? '' : ' → ' + this.word(operations.result[row]))
         + (outcome === 'ok' ? '' : ' (' + outcome + ')');
     },
@@ -266,7 +266,7 @@
     operationSpan: function (row) {
       var end = this.operations.returned[row];
       return Anachron.moment(this.operations.invoked[row]) + ' to '
-        + (Anachron.lesson.hides(end) ? '?' : end === Infinity ? 'never' : Anachron.moment(end));
+        + (end === Infinity ? 'never' : Anachron.moment(end));
     },
 
     messageText: function (row) {
@@ -274,7 +274,7 @@
       var fates = ['delivered', 'lost', 'under way', 'delivered once more'];
       var why = this.word(messages.why[row]);
       var sent = this.name(messages.from[row]) + ' → ' + this.name(messages.to[row]) + '  ' + this.word(messages.text[row]);
-      return Anachron.lesson.hides(messages.ended[row]) ? sent : sent + ': ' + fates[messages.fate[row]]
+      return sent + ': ' + fates[messages.fate[row]]
         + (why === '' ? '' : ' (' + why + ')')
         + (messages.ended[row] === Infinity
           ? '' : ' after ' + Anachron.span(messages.ended[row] - messages.sent[row]));

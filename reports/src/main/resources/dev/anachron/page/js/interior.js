@@ -3,6 +3,8 @@
   'use strict';
 
   var NONE = -1;
+  /** A database reports only values. */
+  var NO_VERSIONS = { text: '', position: 0, epoch: 0, count: 0 };
   /** The words for a process that does not run, by its last change. */
   var STOPS = new Map([['CRASHED', 'down'], ['REFUSED', 'refuses to start'], ['PAUSED', 'paused']]);
 
@@ -189,8 +191,8 @@
     /** What is held of an object: {versions, value}, or null. */
     held: function (steps, nanos) {
       var row = steps === undefined ? NONE : rowAt(steps, nanos);
-      return row === NONE || steps.version[row] === NONE ? null
-        : { versions: this.versions.get(steps.version[row]),
+      return row === NONE || steps.value[row] === NONE ? null
+        : { versions: this.versions.get(steps.version[row]) ?? NO_VERSIONS,
           value: this.film.word(steps.value[row]), at: steps.at[row] };
     },
 

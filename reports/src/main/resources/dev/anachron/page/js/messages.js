@@ -111,7 +111,7 @@
     }
 
     function colourOf(row, colours) {
-      return film.isWrongAnswer(row) && !Anachron.lesson.hides(film.messages.ended[row]) ? colours.wrong
+      return film.isWrongAnswer(row) ? colours.wrong
         : stage.isCast(film, row) ? colours.ink : colours.soft;
     }
 
@@ -254,11 +254,10 @@
     function drawReign(context, x, frame, reign, y) {
       var from = Math.max(frame.left, x(reign.fromNanos));
       var to = Math.min(frame.right, x(reign.toNanos));
-      if (to <= from || Anachron.lesson.hides(reign.fromNanos)) {
+      if (to <= from) {
         return;
       }
-      var since = Anachron.lesson.hides(reign.outvotedNanos) ? to
-        : Math.min(to, Math.max(from, x(reign.outvotedNanos)));
+      var since = Math.min(to, Math.max(from, x(reign.outvotedNanos)));
       solid(context, frame, from, since, y, ['leads ' + reign.era, 'leads']);
       if (since < to) {
         context.fillStyle = frame.colours.paper;

@@ -48,13 +48,12 @@
     return {
       draw: function () {
         var here = Anachron.lastNotAbove(times, stage.at);
-        var after = Anachron.lesson.on ? 0 : AFTER;
-        if (drawn === here + '|' + after) {
+        if (drawn === String(here)) {
           return;
         }
-        drawn = here + '|' + after;
+        drawn = String(here);
         body.replaceChildren();
-        for (var i = Math.max(0, here - BEFORE); i <= Math.min(all.length - 1, here + after); i++) {
+        for (var i = Math.max(0, here - BEFORE); i <= Math.min(all.length - 1, here + AFTER); i++) {
           body.appendChild(row(all[i], i === here));
         }
       }

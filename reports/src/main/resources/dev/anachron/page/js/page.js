@@ -86,7 +86,7 @@ var Anachron = { views: {}, emptyViews: {} };
       var button = document.createElement('button');
       button.type = 'button';
       button.textContent = factor + '×';
-      button.setAttribute('aria-label', 'Draw ' + factor + ' times as large');
+      button.setAttribute('aria-label', 'Draw ' + factor + '× as large');
       button.setAttribute('aria-pressed', String(factor === 1));
       button.addEventListener('click', function () {
         drawing.style.width = factor * 100 + '%';
@@ -196,7 +196,7 @@ var Anachron = { views: {}, emptyViews: {} };
     var stage = Anachron.stage;
     var film = stage && stage.films.find(function (one) { return one.anchor === anchor; });
     Anachron.choose(anchor);
-    if (film && film.story.length > 0 && !Anachron.lesson.on) {
+    if (film && film.story.length > 0) {
       Anachron.openAtStory(stage, film);
     } else if (film) {
       stage.go(stage.at, { film: film, selection: null });

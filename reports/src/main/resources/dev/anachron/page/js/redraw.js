@@ -94,7 +94,6 @@
 
   /** Starts the page again at the moment that was being looked at. */
   function restart(films, old) {
-    var asking = Anachron.lesson.on;
     Anachron.start(films, function (stage) {
       var film = films.find(function (one) { return one.variant === old.film.variant; }) || films[0];
       stage.speed = old.speed;
@@ -106,9 +105,6 @@
         stage.go(old.at, { film: film });
       }
     });
-    if (asking && !Anachron.lesson.on) {
-      Anachron.lesson.toggle();
-    }
   }
 
   /** Shows all of a page. */

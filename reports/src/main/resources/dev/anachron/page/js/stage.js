@@ -21,6 +21,8 @@
     this.listeners = [];
     this.asked = false;
     this.cast = null;
+    /** @type {?PlainPicture} */
+    this.plain = null;
   };
 
   Anachron.Stage.prototype = {
@@ -209,10 +211,6 @@
         }
         if (before !== null) {
           var next = stage.at + (now - before) * 1e6 * stage.speed;
-          if (stage.stop !== undefined && stage.stop !== null && next >= stage.stop) {
-            next = stage.stop;
-            stage.playing = false;
-          }
           if (next >= stage.film.endNanos) {
             stage.playing = false;
           }

@@ -88,7 +88,7 @@
         return;
       }
       document.documentElement.dataset.unrolled = 'true';
-      if ((Anachron.linked || Anachron.lesson.on) && stage.at === shown) {
+      if (Anachron.linked && stage.at === shown) {
         Anachron.reveal(stage.film);
       }
     };
@@ -290,7 +290,7 @@
         Anachron.openAtStory(stage, stage.film);
       }
     }
-    Anachron.lesson.begin(stage, signal);
+    Anachron.offerLesson(stage, signal);
     follow(stage, signal);
     unroll(paints, stage, signal);
     stage.changed();
@@ -300,7 +300,15 @@
 
   Anachron.furnish(life.signal);
   Anachron.films(Anachron.filmTexts()).then(function (films) {
-    if (films.length > 0) {
+    var steps = document.querySelector('script[data-steps]');
+    if (steps) {
+      Anachron.openScript(films, /** @type {!Array<!LessonStep>} */ (JSON.parse(steps.textContent)));
+      document.documentElement.dataset.ready = 'true';
+    } else if (films.length === 0) {
+      document.documentElement.classList.remove('covered');
+    } else if (location.hash.startsWith('#embed')) {
+      Anachron.embed(films);
+    } else {
       Anachron.start(films);
       return Anachron.experiments().then(function (experiment) {
         if (experiment) {
@@ -314,6 +322,7 @@
     return null;
   }).catch(function (failure) {
     // The page still says everything; only the player is missing.
+    document.documentElement.classList.remove('covered');
     console.error('The player could not start: ' + failure.message);
   });
 }());

@@ -126,9 +126,6 @@
     var head = document.createElement('div');
     head.className = 'head';
     box.appendChild(head);
-    var veil = document.createElement('div');
-    veil.className = 'veil';
-    box.appendChild(veil);
     var scale = d3.scaleLinear();
     var drawn = '';
     var width = 0;
@@ -153,7 +150,7 @@
     d3.select(canvas.element).call(zoom).on('dblclick.zoom', null);
 
     function hitAt(x, y) {
-      return x < LEFT || Anachron.lesson.hides(scale.invert(x)) ? null : what.hit(x, y, scale);
+      return x < LEFT ? null : what.hit(x, y, scale);
     }
 
     canvas.element.addEventListener('click', function (event) {
@@ -195,8 +192,7 @@
         .call(d3.axisBottom(scale).tickValues(values)
           .tickFormat(tickText(values, stage.span[1] - stage.span[0]))
           .tickSizeOuter(0));
-      canvas.element.setAttribute('aria-label', Anachron.lesson.on
-        ? Anachron.lesson.TOLD : what.tell());
+      canvas.element.setAttribute('aria-label', what.tell());
     }
 
     return {
@@ -208,7 +204,7 @@
           ? stage.selection.kind + stage.selection.id : '';
         var large = document.documentElement.classList.contains('presenter');
         var key = [width, height, stage.span, chosen, Anachron.theme, large,
-          Anachron.lesson.on, what.key ? what.key() : '']
+          what.key ? what.key() : '']
           .join('|');
         if (key !== drawn) {
           drawn = key;
@@ -219,8 +215,6 @@
         head.hidden = x < LEFT - 0.5 || x > width - RIGHT + 0.5;
         head.style.transform = 'translateX(' + x + 'px)';
         head.style.height = height + 'px';
-        veil.style.left = Math.max(LEFT, x + 1) + 'px';
-        veil.style.height = height + 'px';
       }
     };
   };

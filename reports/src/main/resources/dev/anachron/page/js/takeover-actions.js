@@ -119,7 +119,7 @@
       const moment = this.run.moment();
       const note = this.refusal() || (this.run.stage.playing ? 'A click on the cluster stops the run.' : '');
       return sketch('div', { class: 'offers' }, [sketch('h3', { tabindex: -1 }, this.title()),
-        ...(note !== '' || moment === null ? [sketch('p', { class: 'note' }, note)] : this.ofSelection(moment))]);
+        ...(note !== '' || moment === null ? [sketch('p', { class: 'note' }, note)] : this.ofSelection(moment)), Anachron.inspect(this.run.stage)]);
     }
 
     /** @return {!Sketch} */

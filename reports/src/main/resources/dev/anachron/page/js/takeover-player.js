@@ -9,7 +9,7 @@
   const SHARE = 0.4;
 
   Anachron.TakeOverPlayer = class {
-    /** @param {!Anachron.TakeOver} run */
+    /** @param {{stage: ?Anachron.Stage, go: function(number), pause: function()}} run */
     constructor(run) {
       this.run = run;
     }

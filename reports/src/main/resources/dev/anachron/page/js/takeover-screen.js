@@ -19,7 +19,7 @@
       this.title = this.challenge ? 'Break it: ' + this.challenge.title : title;
       this.dialog = /** @type {!HTMLDialogElement} */ (make(/** @type {!Element} */ (document.body), 'dialog', 'takeover'));
       this.top = make(this.dialog, 'div', 'top');
-      this.box = make(this.dialog, 'div', 'picture');
+      this.box = make(this.dialog, 'div', 'picture fitted');
       this.side = make(this.dialog, 'div', 'panels');
       this.bar = make(this.dialog, 'div', 'controls');
       /** @type {?Anachron.TakeOver} */
@@ -32,6 +32,7 @@
       this.player = null;
       this.timer = 0;
       this.news = 0;
+      this.countered = null;
       this.drawn = { film: null, view: null };
       this.dialog.setAttribute('aria-label', this.title);
       this.dialog.addEventListener('keydown', event => this.press(/** @type {!KeyboardEvent} */ (event)));
@@ -135,7 +136,7 @@
         sketch('p', { class: 'row' }, [
           button('Save', () => Anachron.save(yaml, file), { disabled: old, title: 'Save the scenario with your actions' }),
           button('Copy link', event => this.write().then(() => Anachron.share(event.target))),
-          this.challenge ? null : button('Whole report', report, { disabled: old, title: 'Leave, and see this run to its end' })]),
+          this.challenge ? button('Copy my results', Anachron.copyResults) : button('Whole report', report, { disabled: old, title: 'Leave, and see this run to its end' })]),
         sketch('details', {}, [sketch('summary', {}, 'The scenario'), sketch('pre', { class: 'scroll', tabindex: 0 }, yaml),
           sketch('p', { class: 'note' }, `anachron run ${file} gives the same run, with this hash:`), sketch('code', { class: 'hash' }, hash)])]);
     }
@@ -164,6 +165,10 @@
         this.actions.list(), this.challenge ? null : settings, this.scenario(), sketch('p', { class: 'note' }, LEGEND)]
         .flatMap(one => (one ? [one] : [])));
       this.showNews();
+      if (run.defended?.plan === run.plan() && run.defended.result.state === 'countered' && this.countered !== run.defended) {
+        this.countered = run.defended;
+        Anachron.playCounterattack(run, this.dialog);
+      }
       if (!focused.isConnected) {
         this.focusCluster();
       }

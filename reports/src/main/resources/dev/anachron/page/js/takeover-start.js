@@ -43,7 +43,7 @@
     const { challenge, yaml: start } = Anachron.experiment.original;
     if (fragment.startsWith('#take=')) {
       open('A run that was taken over', () => Anachron.TakeOver.read(fragment)
-        .then(link => (challenge ? { start, plan: { settings: [], actions: link.plan.actions }, atNanos: link.atNanos } : link)));
+        .then(link => (challenge ? { ...link, start } : link)));
     } else if (challenge) {
       open('', () => Promise.resolve({ start, plan: { settings: [], actions: [] }, atNanos: challenge.fromNanos }));
     } else {
@@ -85,7 +85,7 @@
     }
     document.documentElement.classList.add('runs');
     document.addEventListener('click', event => {
-      if (/** @type {!Element} */ (event.target).closest('main .cluster [data-party], header .take') && !Anachron.lesson.on) {
+      if (/** @type {!Element} */ (event.target).closest('main .cluster [data-party], header .take')) {
         Anachron.takeOver();
       }
     });

@@ -58,14 +58,35 @@
      * @return {!Promise<void>}
      */
     begin(plan, atNanos) {
-      this.plans = [...plan.actions.map((unused, i) => ({ settings: this.challenge ? [] : plan.settings, actions: plan.actions.slice(0, i) })), plan];
+      const attack = this.challenge && plan.settings.length > 0 ? [{ settings: [], actions: plan.actions }] : [];
+      this.plans = [...plan.actions.map((unused, i) => ({ settings: this.challenge ? [] : plan.settings, actions: plan.actions.slice(0, i) })), ...attack, plan];
       return this.ask('run', plan).then(run => {
         this.stage = new Anachron.Stage([new Anachron.Film(run.film, 0)]);
         this.stage.on(() => this.follow());
         this.shown = { plan, run };
         this.pictured = plan;
         this.go(atNanos);
+        attack.forEach(alone => this.judgeAgain(alone, plan, atNanos));
       });
+    }
+
+    /**
+     * A link proves nothing, so its attack and its settings are both judged.
+     *
+     * @param {!Plan} attack
+     * @param {!Plan} plan
+     * @param {number} atNanos
+     */
+    judgeAgain(attack, plan, atNanos) {
+      this.ask('moment', attack, atNanos).then(({ result }) => {
+        if (result.state === 'reached') {
+          this.reached = { actions: plan.actions, atNanos, result };
+          this.defend(plan);
+        } else {
+          this.defended = { plan, result };
+          this.changed();
+        }
+      }, failure => this.fail(failure));
     }
 
     /** @param {number} nanos */
@@ -164,8 +185,8 @@
       if (this.isReached() && plan.settings.length > 0) {
         this.ask('defence', plan, this.reached.atNanos).then(result => {
           this.defended = { plan, result };
-          if (result.state === 'solved') {
-            Anachron.solved.add(this.challenge.name, 1);
+          if (result.state === 'solved' && plan === this.plan()) {
+            this.fragment().then(link => Anachron.keepSolution(this.challenge.name, 1, 'Break it: ' + this.challenge.title, link));
           }
           this.changed();
         }, failure => this.fail(failure));
@@ -232,7 +253,7 @@
     /** @return {!Promise<string>} the fragment of an address that leads here */
     fragment() {
       const { settings, actions } = this.plan();
-      const atNanos = Math.floor(this.stage.at);
+      const atNanos = this.isReached() && settings.length > 0 ? this.reached.atNanos : Math.floor(this.stage.at);
       return Anachron.packed(JSON.stringify({ start: this.start, settings, actions, atNanos })).then(text => '#take=' + text);
     }
 

@@ -44,10 +44,6 @@
     var laneOf = new Map();
     clients.forEach(function (client, lane) { laneOf.set(client, lane); });
     var told = new Set(film.story.map(function (sentence) { return sentence.operation; }));
-    var known = Math.max.apply(null, film.story.map(function (sentence) {
-      var row = film.rowOf.get(sentence.operation);
-      return row === undefined ? sentence.atNanos : film.operations.returned[row];
-    }).filter(function (nanos) { return nanos < Infinity; }));
 
     /** The operations of clients that have a lane. */
     function eachOperation(from, to, visit) {
@@ -62,20 +58,12 @@
       return Array.from(new Set(values));
     }
 
-    /** What is known of its outcome: in a lesson nothing before it is over. */
     function outcomeOf(row) {
-      return Anachron.lesson.hides(film.operations.returned[row]) ? 'ok'
-        : film.word(film.operations.outcome[row]);
-    }
-
-    /** That a write was missed is known once the story is over. */
-    function markOf(row) {
-      var mark = film.operations.mark[row];
-      return Anachron.lesson.hides(mark === 2 ? known : film.operations.returned[row]) ? 0 : mark;
+      return film.word(film.operations.outcome[row]);
     }
 
     function colourOf(row, colours) {
-      var mark = markOf(row);
+      var mark = film.operations.mark[row];
       var outcome = outcomeOf(row);
       if (mark === 1) {
         return colours.wrong;
@@ -125,7 +113,7 @@
 
     function ledBy(party) {
       return film.reigns.some(function (reign) {
-        return reign.party === party && !Anachron.lesson.hides(reign.fromNanos);
+        return reign.party === party;
       });
     }
 
@@ -235,7 +223,7 @@
         var to = Math.min(frame.right, never ? frame.right : x(film.operations.returned[row]));
         var top = barTop(row);
         context.fillStyle = colourOf(row, frame.colours);
-        context.globalAlpha = never && !Anachron.lesson.on || outcomeOf(row) === 'fail' ? 0.55 : 1;
+        context.globalAlpha = never || outcomeOf(row) === 'fail' ? 0.55 : 1;
         context.fillRect(from, top, Math.max(1.5, to - from), BAR);
         context.globalAlpha = 1;
         if (outcomeOf(row) === 'info' && !never) {
@@ -299,13 +287,12 @@
     /** Within the bar what fits; what proves something stands beside its bar in full. */
     function textOf(context, frame, row, from, to) {
       var top = barTop(row);
-      var open = Anachron.lesson.hides(film.operations.returned[row]);
       var words = film.word(film.operations.call[row])
-        + (open || film.operations.result[row] === -1 ? ''
+        + (film.operations.result[row] === -1 ? ''
           : ' → ' + film.word(film.operations.result[row]));
-      var mark = markOf(row);
+      var mark = film.operations.mark[row];
       var id = film.operations.id[row];
-      var strong = told.has(id) && !open || mark === 2 || isSelected('operation', id);
+      var strong = told.has(id) || mark === 2 || isSelected('operation', id);
       context.textAlign = 'left';
       if (strong && to - from < context.measureText(words).width + 8) {
         context.font = PINNED;
@@ -316,7 +303,7 @@
           colour: mark === 1 ? frame.colours['wrong-ink'] : frame.colours.ink };
       }
       var shown = Anachron.fitted(context, words, to - from - 6);
-      var pale = film.operations.returned[row] === Infinity && !Anachron.lesson.on
+      var pale = film.operations.returned[row] === Infinity
         || outcomeOf(row) === 'fail';
       return { pinned: false, words: shown, top: top, left: from + 3,
         right: from + 3 + context.measureText(shown).width,
@@ -357,8 +344,7 @@
           nearest = distance;
           var end = Math.min(film.operations.returned[row], film.endNanos);
           best = { kind: 'operation', id: film.operations.id[row],
-            at: film.operations.returned[row] === Infinity
-              || Anachron.lesson.hides(end) ? film.operations.invoked[row] : end,
+            at: film.operations.returned[row] === Infinity ? film.operations.invoked[row] : end,
             text: film.operationText(row) + '\n' + film.operationSpan(row) };
         }
       });
@@ -381,7 +367,6 @@
         drawParting(context, x, frame);
       },
       hit: hit,
-      key: function () { return Anachron.lesson.on ? stage.at : ''; },
       tell: function () {
         var count = 0;
         var old = 0;

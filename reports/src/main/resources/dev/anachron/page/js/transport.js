@@ -23,7 +23,7 @@
     one.type = 'button';
     one.textContent = glyph;
     one.title = label;
-    one.setAttribute('aria-label', label);
+    one.setAttribute('aria-label', /\w/.test(glyph) && !label.includes(glyph) ? glyph + ': ' + label : label);
     one.addEventListener('click', act);
     bar.appendChild(one);
     return one;
@@ -91,7 +91,7 @@
     bar.appendChild(speed);
     button(bar, 'Take over', 'Take over the run at this moment (a)', function () { Anachron.takeOver(); }).className = 'take';
     button(bar, 'Lesson', 'Stop before what decides, and ask (l)', function () {
-      Anachron.lesson.toggle();
+      Anachron.toggleLesson();
     });
     var link = button(bar, 'Copy link', 'Copy the link to this moment', function () {
       Anachron.share(link);
@@ -292,7 +292,8 @@
   function keys(stage, signal) {
     document.addEventListener('keydown', function (event) {
       var tag = event.target.tagName;
-      if (Anachron.takenOver || event.ctrlKey || event.metaKey || event.altKey || tag === 'SELECT' || tag === 'TEXTAREA'
+      if (Anachron.takenOver || (Anachron.lesson && event.key !== 'l')
+          || event.ctrlKey || event.metaKey || event.altKey || tag === 'SELECT' || tag === 'TEXTAREA'
           || (tag === 'INPUT' && event.target.type !== 'range' && event.target.type !== 'checkbox')) {
         return;
       }
@@ -319,7 +320,7 @@
         '[': function () { variantBy(stage, -1); },
         ']': function () { variantBy(stage, 1); },
         'a': function () { Anachron.takeOver(); },
-        'l': function () { Anachron.lesson.toggle(); },
+        'l': function () { Anachron.toggleLesson(); },
         'p': function () { large(stage); },
         '?': help
       };
@@ -361,7 +362,7 @@
       clearTimeout(timer);
       timer = setTimeout(function () {
         var moment = address();
-        if (!Anachron.takenOver && moment !== written && (written !== '' || stage.at > 0)) {
+        if (!Anachron.takenOver && !Anachron.lesson && moment !== written && (written !== '' || stage.at > 0)) {
           written = moment;
           history.replaceState(null, '', moment);
         }

@@ -44,6 +44,7 @@
   function stripOf(box, knob) {
     var strip = make(box, 'div', 'outcomes');
     strip.setAttribute('role', 'img');
+    strip.setAttribute('aria-label', 'The outcomes of other values are not known yet.');
     var last = knob.values.length - 1;
     return { box: strip, found: new Map(), bars: knob.values.map(function (value, i) {
       var bar = make(strip, 'i');

@@ -9,6 +9,8 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.course.Challenge;
+import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
@@ -33,6 +35,13 @@ import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
 import dev.anachron.text.UnreadableFileException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -47,10 +56,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code anachron site}: writes the catalogue as web pages that a course can publish. */
 @Command(
@@ -100,17 +105,26 @@ public final class SiteCommand extends Subcommand {
     @Nullable
     String url;
 
+    @Option(
+            names = "--course-only",
+            description = "Leave out the scenarios that have neither a lesson nor an exercise.")
+    boolean courseOnly;
+
     @Override
     public Integer call() throws Exception {
         String address = address();
         List<Site.Part> parts = parts();
         Syllabus course = course(parts);
+        if (courseOnly) {
+            keepCourse(course, parts);
+        }
         List<Practice> practices = practices(course);
         SiteMap map = new SiteMap(
                 course,
                 parts.stream().map(part -> part.loaded().scenario().name()).toList(),
                 practices.stream().map(one -> one.lesson().scenario()).toList(),
-                challenges(course));
+                challenges(course),
+                scripts(course));
         try (SiteFolder folder = SiteFolder.begin(out)) {
             Site site = new Site(folder, ResultFolder.nearest(out), Version.text(), map, address);
             List<Site.Written> pages = write(site, parts, practices);
@@ -120,14 +134,70 @@ public final class SiteCommand extends Subcommand {
             for (var experiment : experiments.entrySet()) {
                 site.write(experiment.getKey(), experiment.getValue());
             }
+            List<Judgement.Outcome> outcomes =
+                    new ArrayList<>(pages.stream().map(Site.Written::outcome).toList());
+            for (var script : map.scripts().entrySet()) {
+                Judgement.Outcome outcome = site.write(script.getKey(), script.getValue());
+                outcomes.add(outcome);
+                if (outcome == Judgement.Outcome.NOT_MET) {
+                    terminal()
+                            .err()
+                            .println("The scenario of the lesson '"
+                                    + script.getValue().title() + "' misses its expectations.");
+                }
+            }
             for (var file :
                     Manual.files(ManualSources.shipped(), Version.text()).entrySet()) {
                 folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
             }
             site.finish(pages, playground(site, parts));
             line("Site: " + out.resolve("index.html"));
-            return exit(pages);
+            return exit(outcomes);
         }
+    }
+
+    private void keepCourse(Syllabus course, List<Site.Part> parts) {
+        sources.keySet()
+                .retainAll(Stream.concat(
+                                course.lessons().stream().map(Lesson::scenario),
+                                course.challenges().stream().map(Challenge::scenario))
+                        .toList());
+        parts.removeIf(part -> !sources.containsKey(part.loaded().scenario().name()));
+    }
+
+    /** The scripted lessons by their scenarios. The experiments that they show join the site. */
+    private Map<String, LessonScript> scripts(Syllabus course)
+            throws InvalidScenarioException, UnknownScenarioException {
+        Map<String, LessonScript> scripts = new LinkedHashMap<>();
+        for (Lesson lesson : course.lessons()) {
+            Source steps = lesson.steps();
+            if (steps != null
+                    && fitting().containsKey(lesson.scenario())
+                    && !sources.containsKey("lesson-" + lesson.scenario())) {
+                LessonScript script = LessonScript.read(steps);
+                scripts.put(lesson.scenario(), script);
+                for (LessonScript.Step step : script.steps()) {
+                    String name = step.experiment();
+                    if (!name.isEmpty()
+                            && experiments.values().stream()
+                                    .noneMatch(one -> one.trials()
+                                            .loaded()
+                                            .scenario()
+                                            .name()
+                                            .equals(name))) {
+                        experiments.put(name, Experiment.of(new Library().find(name)));
+                    }
+                }
+            }
+        }
+        return scripts;
+    }
+
+    /** The built-in course would not fit a user's scenario that has a name of the catalogue. */
+    private Map<String, Source> fitting() {
+        Map<String, Source> fitting = new HashMap<>(sources);
+        fitting.values().removeIf(source -> syllabus == null && source.file());
+        return fitting;
     }
 
     /** The address of the site with a slash at its end; empty without one. */
@@ -191,19 +261,17 @@ public final class SiteCommand extends Subcommand {
 
     /** As {@link #practices}, for the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
     private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
-        // The built-in exercises would not fit a user's scenario that has a name of the catalogue.
-        Map<String, Source> fitting = new HashMap<>(sources);
-        fitting.values().removeIf(source -> syllabus == null && source.file());
-        List<ChallengePage> pages = ChallengePage.all(course, fitting);
-        for (ChallengePage page : pages) {
+        List<ChallengePage> pages = new ArrayList<>();
+        for (ChallengePage page : ChallengePage.all(course, fitting())) {
             String flaw = syllabus == null ? "" : page.flaw();
             if (!flaw.isEmpty()) {
                 throw usage(syllabus + ": " + page.challenge().scenario() + ": " + flaw);
             }
+            if (ReportPage.runs() && !sources.containsKey(page.name())) {
+                pages.add(page.withCounterattacks());
+            }
         }
-        return pages.stream()
-                .filter(page -> ReportPage.runs() && !sources.containsKey(page.name()))
-                .toList();
+        return pages;
     }
 
     /**
@@ -303,9 +371,7 @@ public final class SiteCommand extends Subcommand {
         }
     }
 
-    private static int exit(List<Site.Written> pages) {
-        List<Judgement.Outcome> outcomes =
-                pages.stream().map(Site.Written::outcome).toList();
+    private static int exit(List<Judgement.Outcome> outcomes) {
         if (outcomes.contains(Judgement.Outcome.NOT_MET)) {
             return Exit.NOT_MET;
         }

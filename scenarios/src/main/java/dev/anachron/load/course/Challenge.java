@@ -1,9 +1,13 @@
 package dev.anachron.load.course;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A "Break it" exercise: readers reach a goal with a few actions, and then find settings that withstand them.
@@ -13,7 +17,8 @@ import java.util.Map;
  * @param fromNanos the moment at which readers take over
  * @param goal the expectations that the actions must meet, as YAML on one line
  * @param settings by path, the values among which readers choose afterwards
- * @param solution actions that reach the goal, each as {@code path=value}; pages do not contain them
+ * @param solution actions that reach the goal, each as {@code path=value}
+ * @param beaten the numbers of those {@link #combinations} against which some attack wins
  */
 public record Challenge(
         String scenario,
@@ -26,11 +31,38 @@ public record Challenge(
         int atMost,
         String goal,
         Map<String, List<String>> settings,
-        List<String> solution) {
+        List<String> solution,
+        List<Integer> beaten) {
     public Challenge {
         start = List.copyOf(start);
         actions = List.copyOf(actions);
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
         solution = List.copyOf(solution);
+    }
+
+    /** All choices of settings, also those that leave some as they are; the smallest first. */
+    public List<List<String>> combinations() {
+        List<List<String>> all = new ArrayList<>(List.of(List.of()));
+        settings.forEach((path, values) -> {
+            for (List<String> before : List.copyOf(all)) {
+                values.forEach(value ->
+                        all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value))
+                                .toList()));
+            }
+        });
+        return all.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();
+    }
+
+    /** Whether some attack is known to win against these settings. */
+    public boolean isBeaten(List<String> chosen) {
+        return beaten.stream()
+                .map(combinations()::get)
+                .anyMatch(one -> Set.copyOf(one).equals(Set.copyOf(chosen)));
+    }
+
+    public Challenge withBeaten(List<Integer> numbers) {
+        return new Challenge(
+                scenario, title, task, hint, start, fromNanos, actions, atMost, goal, settings,
+                solution, numbers);
     }
 }

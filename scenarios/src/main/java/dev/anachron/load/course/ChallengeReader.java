@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Reads one exercise of {@code break-it:} in a syllabus. */
 public final class ChallengeReader {
@@ -46,7 +47,8 @@ public final class ChallengeReader {
     public static Challenge read(String text) throws InvalidScenarioException {
         Problems problems = new Problems();
         Tree tree = TreeParser.parseFile(new Source("exercise.yaml", text), WHAT, problems);
-        Challenge challenge = read(Objects.requireNonNull(Fields.of(tree, WHAT, KEYS, problems)));
+        Challenge challenge = read(Objects.requireNonNull(Fields.of(
+                tree, WHAT, Stream.concat(KEYS.stream(), Stream.of("beaten")).toList(), problems)));
         problems.throwIfAny();
         return challenge;
     }
@@ -67,6 +69,8 @@ public final class ChallengeReader {
                         challenge.actions().stream().map(ActionKind::word).toList(),
                         "at-most",
                         challenge.atMost(),
+                        "beaten",
+                        challenge.beaten(),
                         "settings",
                         new Tree.Mapping(trees.place(), settings)))
                 + "goal: " + challenge.goal() + "\n";
@@ -91,7 +95,8 @@ public final class ChallengeReader {
                 Fields.itemsOnly(fields.find("solution"), "'solution'", problems).stream()
                         .map(line -> (Tree.keysOf(line).contains("client") ? "script" : "faults")
                                 + ".+=" + TreeWriter.flow(line))
-                        .toList());
+                        .toList(),
+                Fields.scalars(fields.mapping().value("beaten"), Integer::valueOf, problems));
     }
 
     private static int count(String text) throws Malformed {

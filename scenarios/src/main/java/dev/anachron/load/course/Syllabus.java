@@ -1,6 +1,9 @@
 package dev.anachron.load.course;
 
+import dev.anachron.load.Source;
 import dev.anachron.spi.Spelling;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -46,6 +49,7 @@ public record Syllabus(
      * @param start the variant in which the exercises begin; empty for the scenario as written
      * @param exercises for readers who have seen it
      * @param questions for an exam or an interview
+     * @param steps its {@link LessonScript}; null if the lesson is the scenario's own questions
      */
     public record Lesson(
             String scenario,
@@ -53,7 +57,8 @@ public record Syllabus(
             String teaches,
             String start,
             List<Exercise> exercises,
-            List<Question> questions) {
+            List<Question> questions,
+            @Nullable Source steps) {
         public Lesson {
             questions = List.copyOf(questions);
             exercises = List.copyOf(exercises);
@@ -74,9 +79,9 @@ public record Syllabus(
      * @param data for example likes
      * @param need what an old value, or no answer, would do
      * @param level the name of the level
-     * @param variant the variant of each measured scenario that has this level
+     *
      */
-    public record Choice(String data, String need, String level, String variant) {}
+    public record Choice(String data, String need, String level) {}
 
     /** The difficulty of this scenario. */
     public Level level(String scenario) {

@@ -19,6 +19,9 @@ import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.spi.Spelling;
 import dev.anachron.text.Place;
+import dev.anachron.text.UnreadableFileException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +34,12 @@ public final class SyllabusReader {
     private static final List<String> KEYS =
             List.of("course", "lessons", "break-it", "levels", "choices");
     private static final List<String> LESSON_KEYS =
-            List.of("scenario", "part", "teaches", "start", "exercises", "questions");
+            List.of("scenario", "part", "teaches", "steps", "start", "exercises", "questions");
     private static final List<String> QUESTION_KEYS = List.of("ask", "answer", "run", "variant");
     private static final List<String> EXERCISE_KEYS =
             List.of("task", "hint", "change", "goal", "solution");
+
+    /** Released syllabi have a {@code variant}, which has no effect. */
     private static final List<String> CHOICE_KEYS = List.of("data", "need", "level", "variant");
 
     private final Problems problems = new Problems();
@@ -86,7 +91,10 @@ public final class SyllabusReader {
         List<Lesson> lessons = new ArrayList<>();
         fields.need("lessons", "[{ scenario: monotonic-reads }]");
         fields.eachMap(
-                "lessons", "a lesson", LESSON_KEYS, one -> lessons.add(lesson(one, scenarios)));
+                "lessons",
+                "a lesson",
+                LESSON_KEYS,
+                one -> lessons.add(lesson(one, source, scenarios)));
         List<Choice> choices = new ArrayList<>();
         fields.eachMap("choices", "a choice", CHOICE_KEYS, one -> choices.add(choice(one)));
         List<Challenge> challenges = new ArrayList<>();
@@ -104,7 +112,7 @@ public final class SyllabusReader {
         return syllabus;
     }
 
-    private Lesson lesson(Fields fields, List<String> scenarios) {
+    private Lesson lesson(Fields fields, Source source, List<String> scenarios) {
         String scenario = fields.require("scenario", "monotonic-reads", text -> text, "");
         if (!scenario.isEmpty() && !scenarios.contains(scenario)) {
             problems.unknown(fields.placeOf("scenario"), "scenario", scenario, scenarios);
@@ -118,7 +126,8 @@ public final class SyllabusReader {
                 fields.read("teaches", String::strip, ""),
                 fields.read("start", String::strip, ""),
                 exercises,
-                questions(fields, scenario, scenarios));
+                questions(fields, scenario, scenarios),
+                steps(fields, source));
     }
 
     private List<Question> questions(Fields lesson, String scenario, List<String> scenarios) {
@@ -170,8 +179,7 @@ public final class SyllabusReader {
         return new Choice(
                 fields.require("data", "Likes", String::strip, ""),
                 fields.require("need", "An old number harms no one.", String::strip, ""),
-                fields.require("level", "eventual", String::strip, ""),
-                fields.require("variant", "eventual", String::strip, ""));
+                fields.require("level", "eventual", String::strip, ""));
     }
 
     /** {@code first: [..]}: the names by level. */
@@ -189,5 +197,15 @@ public final class SyllabusReader {
             }
         }
         return levels;
+    }
+
+    private @Nullable Source steps(Fields lesson, Source syllabus) {
+        String name = lesson.optional("steps", String::strip);
+        try {
+            return name == null ? null : LessonScript.find(syllabus, name);
+        } catch (UnreadableFileException e) {
+            problems.add(lesson.placeOf("steps"), String.valueOf(e.getMessage()));
+            return null;
+        }
     }
 }

@@ -11,7 +11,9 @@ import dev.anachron.load.course.Challenge;
 import dev.anachron.load.course.ChallengeReader;
 import dev.anachron.load.course.StartingPoint;
 import dev.anachron.load.course.Syllabus;
+import dev.anachron.teach.takeover.AttackSearch;
 import dev.anachron.teach.takeover.ChallengeJudge;
+import dev.anachron.teach.takeover.Counterattack;
 import dev.anachron.teach.takeover.TakenOver;
 
 import java.util.ArrayList;
@@ -25,7 +27,8 @@ import java.util.Map;
  * @param name that of its file, without the extension
  * @param start the scenario that readers take over
  */
-public record ChallengePage(Challenge challenge, String name, String start) {
+public record ChallengePage(
+        Challenge challenge, String name, String start, List<Counterattack> counterattacks) {
     /** The pages of the exercises whose scenario is among these sources. */
     public static List<ChallengePage> all(Syllabus syllabus, Map<String, Source> sources)
             throws InvalidScenarioException {
@@ -39,10 +42,19 @@ public record ChallengePage(Challenge challenge, String name, String start) {
                                 StartingPoint.forActions(source, Overrides.NONE), one.start())
                         .yaml();
                 pages.add(new ChallengePage(
-                        one, "break-" + one.scenario() + (nth == 1 ? "" : "-" + nth), start));
+                        one,
+                        "break-" + one.scenario() + (nth == 1 ? "" : "-" + nth),
+                        start,
+                        List.of()));
             }
         }
         return pages;
+    }
+
+    /** The same page, on which settings count only if no attack on them was found. */
+    public ChallengePage withCounterattacks() throws InvalidScenarioException {
+        List<Counterattack> found = AttackSearch.of(challenge, start);
+        return new ChallengePage(AttackSearch.beaten(challenge, found), name, start, found);
     }
 
     public String file() {
@@ -59,6 +71,9 @@ public record ChallengePage(Challenge challenge, String name, String start) {
                 .put("atMost", challenge.atMost())
                 .put("text", ChallengeReader.text(challenge));
         challenge.actions().stream().map(ActionKind::word).forEach(told.putArray("kinds")::add);
+        counterattacks.stream()
+                .map(Counterattack::json)
+                .forEach(told.putArray("counterattacks")::add);
         return Courses.editor(
                 new Source(name + ".yaml", start),
                 version,

@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.course.Exercise;
+import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.page.FirstPicture;
 import dev.anachron.page.PageView;
@@ -12,13 +13,14 @@ import dev.anachron.page.SiteView.Advice;
 import dev.anachron.page.SiteView.Chapter;
 import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Link;
-import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
 import dev.anachron.page.SweepView;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.view.Slide;
+import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
@@ -30,19 +32,20 @@ import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.store.TraceStores;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Writes a static site: the pages of many scenarios, an index and a catalogue. */
 public final class Site {
@@ -55,6 +58,7 @@ public final class Site {
     private final SiteMap map;
     private final String address;
     private final List<SiteView.Experiment> experiments = new ArrayList<>();
+    private final Map<String, Figure> curves = new HashMap<>();
 
     /**
      * Prepares the site.
@@ -79,17 +83,8 @@ public final class Site {
      */
     public record Part(String family, Loaded loaded, String command, String request) {}
 
-    /**
-     * A page that was written.
-     *
-     * @param prices what its variants cost, if they are levels of consistency
-     */
-    public record Written(
-            SiteView.Entry entry, Judgement.Outcome outcome, Map<String, String> prices) {
-        public Written {
-            prices = Collections.unmodifiableMap(new LinkedHashMap<>(prices));
-        }
-    }
+    /** A page that was written. */
+    public record Written(SiteView.Entry entry, Judgement.Outcome outcome) {}
 
     /** The number of pages to make in parallel on this machine. */
     public static int pagesAtOnce() {
@@ -105,7 +100,7 @@ public final class Site {
     public Callable<Written> writing(Part part, String file) {
         return () -> {
             try (TraceStores stores = new TraceStores(scratch, TraceStores.room(pagesAtOnce()))) {
-                Report report = report(part, stores);
+                Report report = report(part.loaded().scenario(), part.command(), stores);
                 PageView page = PageView.of(report, FilmText::of);
                 String level = map.syllabus().level(report.scenario().name()).word();
                 SiteView.Entry entry = SiteView.Entry.of(
@@ -120,7 +115,7 @@ public final class Site {
                             Content.of(Png.render(
                                     FirstPicture.slide(page).preview(), Slide.PREVIEW_WIDTH)));
                 }
-                return new Written(entry, Judgement.outcome(report), Prices.of(report));
+                return new Written(entry, Judgement.outcome(report));
             }
         };
     }
@@ -135,19 +130,35 @@ public final class Site {
                     InterruptedException {
         SweepView page = SweepView.of(experiment.run(name, scratch));
         String file = "experiments/" + SiteMap.page(page.summary().design().scenario());
-        folder.add(file, Content.of(ReportPage.html(page)));
+        folder.add(file, Content.of(ReportPage.inSite(page)));
+        SweepCharts.of(page.summary()).values().stream()
+                .findFirst()
+                .ifPresent(curve -> curves.put(page.summary().design().scenario(), curve));
         experiments.add(new SiteView.Experiment(file, page.question(), page.answer()));
     }
 
+    /** Writes the page of a scripted lesson, after the experiments that it shows. */
+    public Judgement.Outcome write(String scenario, LessonScript script)
+            throws CannotWriteException, IOException {
+        try (TraceStores stores = new TraceStores(scratch, TraceStores.room(1))) {
+            Report report = report(script.scenario(), "", stores);
+            String file = SiteMap.lessonPage(scenario);
+            folder.add(
+                    file,
+                    Content.of(ReportPage.html(
+                            LessonPage.of(script, report, curves, map.links(file)))));
+            return Judgement.outcome(report);
+        }
+    }
+
     /** The same report as that of the command {@code run}. */
-    private Report report(Part part, TraceStores stores) {
-        Scenario scenario = part.loaded().scenario();
+    private Report report(Scenario scenario, String command, TraceStores stores) {
         return Runs.shown(Runs.report(
                 scenario,
                 Runs.Simulator.watching(stores, scenario.variants().size()),
                 Progress.NONE,
                 UnaryOperator.identity(),
-                new Runs.Maker(version, part.command())));
+                new Runs.Maker(version, command)));
     }
 
     /**
@@ -161,7 +172,7 @@ public final class Site {
         for (String file : new TreeSet<>(List.of(SiteView.INDEX, map.catalogue()))) {
             folder.add(file, Content.of(ReportPage.html(view(file, pages), editor)));
         }
-        for (var script : ReportPage.engineScripts().entrySet()) {
+        for (var script : ReportPage.sharedFiles().entrySet()) {
             folder.add(script.getKey(), Content.of(script.getValue()));
         }
         folder.finish();
@@ -185,12 +196,8 @@ public final class Site {
                         .toList(),
                 experiments,
                 map.syllabus().choices().stream()
-                        .map(choice -> new Advice(
-                                choice.data(),
-                                choice.need(),
-                                choice.level(),
-                                prices(choice.variant(), pages)))
-                        .filter(advice -> !advice.prices().isEmpty())
+                        .map(choice -> new Advice(choice.data(), choice.need(), choice.level()))
+                        .filter(advice -> !chapters.isEmpty())
                         .toList(),
                 TextbookClaims.about(entries),
                 SiteView.families(entries));
@@ -209,6 +216,10 @@ public final class Site {
                         .add(new Step(
                                 ++number,
                                 entry.get(),
+                                Optional.ofNullable(map.scripts().get(lesson.scenario()))
+                                        .map(LessonScript::title)
+                                        .orElse(entry.get().question()),
+                                map.addressOf(lesson),
                                 lesson.teaches(),
                                 lesson.exercises().stream().map(Exercise::task).toList(),
                                 map.exercisesOf(lesson),
@@ -220,22 +231,15 @@ public final class Site {
                 .toList();
     }
 
-    /** Those whose proof the site has. */
+    /** Each with its proof, if the site has it. */
     private static List<Question> questions(Lesson lesson, List<Entry> entries) {
         return lesson.questions().stream()
-                .flatMap(asked -> SiteView.find(entries, asked.scenario())
-                        .map(entry -> new Question(
-                                asked.ask(), asked.answer(), entry.link(asked.variant())))
-                        .stream())
-                .toList();
-    }
-
-    private static List<Price> prices(String variant, List<Written> pages) {
-        return pages.stream()
-                .filter(page -> page.prices().containsKey(variant))
-                .map(page -> new Price(
-                        Objects.requireNonNull(page.prices().get(variant)),
-                        new Link(page.entry().name(), page.entry().link(variant).address())))
+                .map(asked -> new Question(
+                        asked.ask(),
+                        asked.answer(),
+                        SiteView.find(entries, asked.scenario())
+                                .map(entry -> entry.link(asked.variant()))
+                                .orElse(new Link("", ""))))
                 .toList();
     }
 }

@@ -1,11 +1,13 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.page.LessonLinks;
 import dev.anachron.page.SiteView;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The pages that a site will have. They are known before any run, so that each page can link to
@@ -13,12 +15,14 @@ import java.util.List;
  *
  * @param scenarios the names of its scenarios
  * @param exercises the names of the scenarios whose exercises have a page
+ * @param scripts by scenario, the steps of its lesson
  */
 public record SiteMap(
         Syllabus syllabus,
         List<String> scenarios,
         List<String> exercises,
-        List<ChallengePage> challenges) {
+        List<ChallengePage> challenges,
+        Map<String, LessonScript> scripts) {
     private static final String CATALOGUE = "catalogue";
 
     public SiteMap {
@@ -49,15 +53,24 @@ public record SiteMap(
         for (int i = 0; i < lessons.size(); i++) {
             String lesson = page(lessons.get(i).scenario());
             String practice = exercisesOf(lessons.get(i));
-            if (file.equals(lesson) || file.equals(practice)) {
-                String next = i + 1 < lessons.size() ? page(lessons.get(i + 1).scenario()) : "";
+            if (file.equals(lesson)
+                    || file.equals(addressOf(lessons.get(i)))
+                    || file.equals(practice)) {
+                String next = i + 1 < lessons.size() ? addressOf(lessons.get(i + 1)) : "";
                 String scenario = lessons.get(i).scenario();
                 String challenge = challenges.stream()
                         .filter(one -> one.challenge().scenario().equals(scenario))
                         .map(ChallengePage::file)
                         .findFirst()
                         .orElse("");
-                return new LessonLinks(i + 1, lessons.size(), lesson, practice, challenge, next);
+                return new LessonLinks(
+                        i + 1,
+                        lessons.size(),
+                        addressOf(lessons.get(i)),
+                        lesson,
+                        practice,
+                        challenge,
+                        next);
             }
         }
         return LessonLinks.NONE;
@@ -67,5 +80,15 @@ public record SiteMap(
         return syllabus.lessons().stream()
                 .filter(lesson -> scenarios.contains(lesson.scenario()))
                 .toList();
+    }
+
+    public static String lessonPage(String scenario) {
+        return page("lesson-" + scenario);
+    }
+
+    String addressOf(Lesson lesson) {
+        return scripts.containsKey(lesson.scenario())
+                ? lessonPage(lesson.scenario())
+                : page(lesson.scenario()) + "#predict";
     }
 }

@@ -13,7 +13,6 @@ import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Setup;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -38,7 +37,9 @@ public record ChallengeJudge(
                 "That prevents the harm, but the cluster stops serving: another client would get no answer for 2 s. Find settings with which it goes on."),
         MISSED(
                 "With these settings, one of your actions has no effect, so the run proves nothing."),
-        SOLVED("Solved: these settings withstand your actions, and the cluster still serves.");
+        COUNTERED("Your setting stops your attack, but not every attack."),
+        SOLVED(
+                "Solved: these settings withstand your attack and all others that were tried, and the cluster still serves.");
 
         private final String sentence;
 
@@ -53,16 +54,21 @@ public record ChallengeJudge(
 
     /** Whether the actions have reached the goal by this moment, in a way that some setting withstands. */
     public Result attack(long atNanos) throws InvalidScenarioException {
+        return attack(List.of(), atNanos);
+    }
+
+    /** The same against a cluster with these settings. */
+    Result attack(List<String> chosen, long atNanos) throws InvalidScenarioException {
         if (!isAllowed()) {
             return Result.NOT_ALLOWED;
         }
-        TakenOver attacked = with(List.of());
+        TakenOver attacked = with(chosen);
         Run attack = attacked.until(atNanos, overseer).run();
         if (!attacked.judge(attack).met()) {
             return Result.NOT_REACHED;
         }
-        for (List<String> settings : combinations()) {
-            if (withstands(settings, attacked, attack, atNanos)) {
+        for (List<String> settings : challenge.combinations()) {
+            if (!challenge.isBeaten(settings) && withstands(settings, attacked, attack, atNanos)) {
                 return Result.REACHED;
             }
         }
@@ -86,12 +92,14 @@ public record ChallengeJudge(
     public Result defence(List<String> settings, long atNanos) throws InvalidScenarioException {
         TakenOver attacked = with(List.of());
         Run attack = attacked.until(atNanos, overseer).run();
-        if (!isAllowed() || combinations().stream().noneMatch(one -> one.containsAll(settings))) {
+        if (!isAllowed()
+                || challenge.combinations().stream().noneMatch(one -> one.containsAll(settings))) {
             return Result.NOT_ALLOWED;
         } else if (!attacked.judge(attack).met()) {
             return Result.NOT_REACHED;
         }
-        return compare(with(settings), attacked, attack, atNanos);
+        Result result = compare(with(settings), attacked, attack, atNanos);
+        return result == Result.SOLVED && challenge.isBeaten(settings) ? Result.COUNTERED : result;
     }
 
     /** Compares a scenario with changed settings to the run in which the actions reached the goal. */
@@ -160,18 +168,5 @@ public record ChallengeJudge(
         changes.addAll(actions);
         changes.add("expect=" + challenge.goal());
         return TakenOver.of(start, changes);
-    }
-
-    /** All choices of settings, also those that leave some as they are; the smallest first. */
-    private List<List<String>> combinations() {
-        List<List<String>> all = new ArrayList<>(List.of(List.of()));
-        challenge.settings().forEach((path, values) -> {
-            for (List<String> before : List.copyOf(all)) {
-                values.forEach(value ->
-                        all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value))
-                                .toList()));
-            }
-        });
-        return all.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();
     }
 }

@@ -4,7 +4,8 @@ course: Consistency in {lessons}  # {lessons} is their number in the site: "12 l
 lessons:
   - scenario: monotonic-reads
     part: Copies are late
-    teaches: You know why a reader can see time run backwards, and two ways to prevent it.
+    teaches: Writes, reads and replicas.
+    steps: monotonic-reads
     exercises:
       - task: The number that c2 sees must never go down.
         change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee]
@@ -24,7 +25,8 @@ lessons:
         variant: roaming
 
   - scenario: read-your-writes
-    teaches: You can choose between five remedies for the change that vanishes when the page is reloaded.
+    teaches: What a store can promise to one client.
+    steps: read-your-writes
     exercises:
       - task: alice must always see her own last change, though n3 hears of it a second late.
         change:
@@ -51,7 +53,8 @@ lessons:
         variant: version-another
 
   - scenario: consistency-levels
-    teaches: You know what each level promises, and have seen its price in milliseconds.
+    teaches: Eventual, bounded and strong consistency.
+    steps: consistency-levels
     exercises:
       - task: c2 must see what it wrote itself, and half of its reads must take less than 2 ms.
         change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee, clients.c2.when-behind]
@@ -84,7 +87,8 @@ lessons:
 
   - scenario: cap-partition
     part: The network splits
-    teaches: You can say for each side of a partition what still works, and what the choice costs.
+    teaches: Partitions, availability and the CAP theorem.
+    steps: cap-partition
     exercises:
       - task: Serve both clients 90 % of the time, also during the partition, and lose no write that was acknowledged.
         change:
@@ -110,15 +114,20 @@ lessons:
           The smaller side cannot know what the larger one has accepted meanwhile. To be sure, it has to
           wait until the partition ends.
         variant: strong
+
+  - scenario: price-of-distance
+    teaches: Latency, where it comes from, and PACELC.
+    steps: price-of-distance
+    questions:
       - ask: What does PACELC add to CAP?
         answer: >-
           The choice without a partition: a quick answer, or the newest one. Cassandra at level ONE answers from
           the next replica in a few milliseconds, and the answer may be old.
         run: pacelc-card
         variant: cassandra-one
-
   - scenario: shopping-cart
-    teaches: You know why two sides that both take writes need a way to merge them, and what merging cannot know.
+    teaches: Concurrent writes in a store without a leader.
+    steps: shopping-cart
     start: last-write-wins
     exercises:
       - task: Nothing that was put into the cart may be lost, and both sides must be able to go on shopping.
@@ -140,7 +149,8 @@ lessons:
 
   - scenario: quorum-overlap
     part: Enough copies agree
-    teaches: You know what R + W > N promises, and what it does not.
+    teaches: Read quorums and write quorums.
+    steps: quorum-overlap
     exercises:
       - task: Once a client has read the new value, no later read may return the old one.
         change: [cluster.settings.read-quorum, cluster.settings.write-quorum, cluster.settings.read-repair]
@@ -172,7 +182,8 @@ lessons:
         variant: blocking
 
   - scenario: lww-clock-skew
-    teaches: You know who wins when the last write wins, and what a wrong clock can destroy.
+    teaches: Timestamps and logical clocks.
+    steps: lww-clock-skew
     exercises:
       - task: Lose no write that was acknowledged. The clock of n1 stays as it is.
         change:
@@ -193,7 +204,8 @@ lessons:
 
   - scenario: async-failover
     part: One node leads
-    teaches: You know what an acknowledgement is worth when it comes before the copies.
+    teaches: Acknowledgements, failover and durability.
+    steps: async-failover
     exercises:
       - task: >-
           No acknowledged write may be lost when the primary dies, and clients must not wait for more than a second.
@@ -209,7 +221,8 @@ lessons:
         variant: async
 
   - scenario: split-vote
-    teaches: You can explain why a protocol needs chance to get anywhere.
+    teaches: Consensus, and Raft's elections.
+    steps: split-vote
     exercises:
       - task: Five servers start at the same moment. Let them serve their clients within a second.
         change: [cluster.settings.election-timeout]
@@ -225,7 +238,8 @@ lessons:
         variant: random
 
   - scenario: dethroned-leader
-    teaches: You know why a leader must ask before it answers.
+    teaches: Raft's log and its reads.
+    steps: dethroned-leader
     exercises:
       - task: c1 must never be told an old value.
         change: [cluster.settings.reads, cluster.settings.check-quorum, cluster.settings.election-timeout]
@@ -263,7 +277,8 @@ lessons:
 
   - scenario: gc-pause-lock
     part: One at a time
-    teaches: You know why a lock with a lease protects nothing, unless the storage checks a token.
+    teaches: Locks, leases and tokens.
+    steps: gc-pause-lock
     exercises:
       - task: c1 stops for 1.1 s while it holds the lock. Its late write must do no harm. The lease stays at 1 s.
         change: [cluster.settings.fencing, cluster.settings.register]
@@ -284,7 +299,8 @@ lessons:
         variant: fencing
 
   - scenario: lost-update
-    teaches: You can spot a read followed by a write that depends on it, and know which isolation level protects it.
+    teaches: Transactions and isolation levels.
+    steps: lost-update
     exercises:
       - task: Sell each ticket once.
         change: [cluster.settings.isolation]
@@ -450,25 +466,19 @@ levels:
     - read-only-anomaly
     - recovery-rules
 
-# Each level is a variant of the scenarios that measure levels. The site shows what they cost there.
 choices:
   - data: Account balance, stock, permissions
     need: Would an old value cost money, or let the wrong person in? Then rather no answer than an old one.
     level: strong
-    variant: strong
   - data: User names, seats, locks
     need: May only one person get it? Then look and take in a single step, for a fresh look is not enough.
     level: strong, and a conditional write
-    variant: strong
   - data: Profile, settings, comments
     need: Do people notice when their own change is missing, but not when someone else's comes late?
     level: session
-    variant: session
   - data: Prices, dashboards, presence
     need: Is an old value fine, as long as you can say how old it may be?
     level: bounded staleness
-    variant: bounded
   - data: Likes, views, recommendations
     need: Does an old number harm no one, and a missing answer does?
     level: eventual
-    variant: eventual

@@ -20,16 +20,18 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Of the catalogue's outages, the faults to blame are those without which there is none. */
 @Tag("slow")
@@ -105,24 +107,24 @@ class CatalogueOutagesTest {
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource(delimiter = '|', textBlock = """
                     patroni-lock       | lock                 | it had no lease, since no majority of the watchers had confirmed it
-                    kafka-kip-966      | in-sync              | k1, k2 and k3 each waited repeatedly, from 6.912 s on, for a replica fit to promote
-                    dns-ttl            | origin-down          | but origin was down
+                    kafka-kip-966      | in-sync              | waited for a replica fit to promote
+                    dns-ttl            | origin-down          | origin was down
                     generals           | disloyal-commander   | after it had last decided on retreat
-                    lock-queue         | create-again         | c2 waited, from 1.268 s on, for the deletion
-                    power-cut-unsynced | leader-keeps-power   | n2 and n3 each refused the AppendEntries of n1
-                    mixed-versions     | half-upgraded        | c refused the PreVote of a (it ignored pre-votes for a term before its own)
-                    pre-vote-rules     | restart-timer        | a, c and d each waited for its election time-out, which each request of e started again
-                    pre-vote-rules     | refuse-for-old-leader | b refused the PreVote of a (it still took a for the leader
+                    lock-queue         | create-again         | c2 waited for the deletion
+                    power-cut-unsynced | leader-keeps-power   | n2 and n3 each refused (its log lacked earlier entries)
+                    mixed-versions     | half-upgraded        | c refused (it ignored pre-votes for a term before its own)
+                    pre-vote-rules     | restart-timer        | a waited for its election time-out, which each request of e started again
+                    pre-vote-rules     | refuse-for-old-leader | b refused (it still took a for the leader
                     split-vote         | equal                | it had already voted for itself in that term
-                    leaseholder        | lease-apart          | messages from n1 to n3 were lost in the partition
-                    add-before-remove  | add-first            | n1 waited repeatedly, from 9.131 s on, for a majority to store the entry
-                    dead-server-cleanup | cleanup             | n3 waited repeatedly for the votes of a majority of the voters (n1 and n3)
-                    two-sentinels      | two-machines         | s2 waited, from 4.236 s on, for a majority of the watchers (s1 and s2)
-                    metadata-storm     | impatient            | metadata was busy with requests that clients had already repeated
-                    roblox-2021        | slow-log             | n1 and n2 each needed 2 s for one write to disk
+                    leaseholder        | lease-apart          | had forwarded; the request to n3 was lost in the partition
+                    add-before-remove  | add-first            | to store the entry, because n3 and n4 were down
+                    dead-server-cleanup | cleanup             | n3 waited for the votes of a majority of the voters (n1 and n3)
+                    two-sentinels      | two-machines         | s2 waited for a majority of the watchers (s1 and s2)
+                    metadata-storm     | impatient            | 2,582 were outdated
+                    roblox-2021        | slow-log             | n1 had not answered after 1 s (2 s for writing to disk)
                     arbiter            | with-arbiter         | which the arbiter a could not do
                     preferred-leader   | hands-over           | it was handing its leadership over to n1
-                    cloudflare-2020    | half-dead-switch     | from n3 to n1 were lost in the partition, so n1 timed out
+                    cloudflare-2020    | half-dead-switch     | to n1 was lost in the partition
                     """)
     void theStoryNamesTheMainCause(String name, String variant, String cause) throws Exception {
         Scenario scenario =
@@ -137,7 +139,6 @@ class CatalogueOutagesTest {
         assertThat(judged.unanswered().stream()
                         .flatMap(finding -> judged.story(finding).stream())
                         .map(Evidence::text)
-                        .filter(text -> text.startsWith("So "))
                         .collect(Collectors.joining("\n")))
                 .contains(cause);
     }

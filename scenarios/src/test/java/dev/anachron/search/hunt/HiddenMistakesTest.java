@@ -113,7 +113,7 @@ class HiddenMistakesTest {
         assertThat(found.symptom().kind()).isEqualTo(Symptom.Kind.RULE);
         assertThat(wrong.met()).isTrue();
         assertThat(finding.verdict().reason()).isEqualTo(found.symptom().reason());
-        assertThat(Shrink.story(wrong, finding)).contains("That breaks the rule " + rule);
+        assertThat(Shrink.story(wrong, finding)).contains("So a node broke the rule " + rule);
         assertThat(judged(draft.without("cluster.settings.bugs")).verdict(rule).status())
                 .isEqualTo(Status.VALID);
     }

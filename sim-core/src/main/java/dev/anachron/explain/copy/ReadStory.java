@@ -312,7 +312,10 @@ public final class ReadStory {
         Noted writing = made == null ? null : ringStep(made.node(), made.atNanos());
         Noted reading = ringStep(server, answeredNanos);
         if (writing == null || reading == null || !writing.fact().equals(reading.fact())) {
-            Stream.of(writing, reading).filter(Objects::nonNull).forEach(story::state);
+            Stream.of(writing, reading).filter(Objects::nonNull).forEach(step -> {
+                story.state(step);
+                rules.tellClock(step.node(), step.atNanos());
+            });
         }
         return lacking;
     }

@@ -48,7 +48,7 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         time.toNanos(),
                         time.fromNanos(),
                         story.part.shard().name(),
-                        leaders.size(),
+                        story.timeline().elections().size(),
                         changes));
     }
 
@@ -59,7 +59,16 @@ public record ElectionStory(StoryBuilder story, Interval time) {
             List<Input> inputs = story.inputsBefore(end);
             if (!inputs.isEmpty()) {
                 claims.add(new OutageClaim.SteppedDown(end.atNanos(), end, inputs.get(0)));
-                rival = inputs.get(0) instanceof Delivered message ? message.from() : led.node();
+                // The news of a later epoch may come through a third node.
+                rival = inputs.get(0) instanceof Delivered message
+                        ? story.timeline().roles().stream()
+                                .filter(role -> role.role().stands()
+                                        && role.epoch() > led.epoch()
+                                        && role.fromNanos() <= end.atNanos())
+                                .map(RoleSpan::node)
+                                .findFirst()
+                                .orElse(message.from())
+                        : led.node();
             }
             if (inputs.size() > 1 && inputs.get(0) instanceof TimerFired) {
                 Optional.of(RollCalls.ofLeader(
@@ -93,7 +102,10 @@ public record ElectionStory(StoryBuilder story, Interval time) {
             if (role.node().equals(rival)
                     && !rival.equals(led.node())
                     && role.fromNanos() > led.fromNanos()
-                    && role.fromNanos() <= next.fromNanos()) {
+                    && role.fromNanos()
+                            <= (led.ended() instanceof Noted
+                                    ? Math.min(led.toNanos(), next.fromNanos())
+                                    : next.fromNanos())) {
                 boolean stands = role.role().stands() || role.leads();
                 first = stands && !stood ? role : first;
                 stood = stands;
@@ -115,7 +127,12 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         .reduce(Math.min(led.fromNanos(), fired.atNanos()), Math::max),
                 fired.atNanos());
         RollCall call = RollCalls.ofLeader(story, led.node(), silence, List.of(node));
-        Optional<Claim> obstacle = StretchStory.stopped(story, List.of(led.node()), silence)
+        Optional<Claim> obstacle = StretchStory.stopped(
+                        story,
+                        List.of(led.node()),
+                        led.toNanos() > silence.fromNanos() && led.toNanos() < silence.toNanos()
+                                ? new Interval(silence.fromNanos(), led.toNanos() + 1)
+                                : silence)
                 .<Claim>map(one -> one)
                 .or(() -> Optional.of(call).filter(RollCall::hasObstacle));
         boolean sent = !call.peers().isEmpty();

@@ -7,10 +7,14 @@ import dev.anachron.explain.RollCall.Fate;
 import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,7 @@ record NodeWaits(StoryBuilder story) {
                 .sorted(Comparator.comparingLong(one -> -one.time.nanos()))
                 .filter(one -> told.add(one.reason.why()))
                 .limit(WAITS_AT_MOST)
+                .filter(one -> !mayHaveEnded(one))
                 .map(this::rollCall)
                 .toList();
         // Of a node's shorter waits, only those matter in which something went wrong.
@@ -128,5 +133,20 @@ record NodeWaits(StoryBuilder story) {
                                                 < time.toNanos()
                                                         - peer.message().atNanos())
                         && possible < reason.needed());
+    }
+
+    /** Whether the node has applied an entry or answered the party between its words and the stretch. */
+    private boolean mayHaveEnded(Wait wait) {
+        Reason reason = wait.reason;
+        return story.trace().events().stream()
+                .takeWhile(one -> one.atNanos() < wait.time.fromNanos())
+                .filter(one -> one.cause() > reason.cause())
+                .anyMatch(one -> (one instanceof Noted noted
+                                && noted.node().equals(reason.node())
+                                && noted.fact() instanceof Fact.Apply)
+                        || (one instanceof Sent sent
+                                && sent.from().equals(reason.node())
+                                && sent.to().equals(reason.party())
+                                && sent.message() instanceof Response));
     }
 }

@@ -179,6 +179,7 @@ final class RollCalls {
 
     private Peer peer(Call call, Map<Integer, String> refusals) {
         String why = call.handled == null
+                        || (call.reply != null && call.reply.message().isAcknowledgement())
                 ? ""
                 : refusals.getOrDefault(
                         call.reply == null ? call.handled.number() : call.reply.cause(), "");
@@ -197,7 +198,8 @@ final class RollCalls {
                         : story.strike(disturbance.fault()),
                 refused ? why : "",
                 refused ? answer : null,
-                fate == Fate.LATE ? call.delay : null);
+                fate == Fate.LATE ? call.delay : null,
+                call.handled != null && call.handled.atNanos() < time.toNanos());
     }
 
     private Fate fate(Call call, boolean refused) {
@@ -222,7 +224,9 @@ final class RollCalls {
         } else if (refused) {
             return Fate.REFUSED;
         }
-        return lastSentNanos.getOrDefault(call.sent.to(), -1L) < call.handled.atNanos()
+        // Among nodes, an earlier message may have been the answer.
+        return call.sent.message() instanceof Request
+                        && lastSentNanos.getOrDefault(call.sent.to(), -1L) < call.handled.atNanos()
                 ? Fate.SILENT
                 : Fate.RECEIVED;
     }
@@ -231,12 +235,17 @@ final class RollCalls {
     static RollCall ofLeader(
             StoryBuilder story, NodeId leader, Interval time, List<NodeId> others) {
         Set<NodeId> unasked = new TreeSet<>(others);
+        List<Peer> peers =
+                new RollCalls(story, leader, time, sent -> unasked.remove(sent.to())).peers();
         return new RollCall(
-                time.fromNanos(),
+                peers.stream()
+                        .mapToLong(peer -> peer.message().atNanos())
+                        .min()
+                        .orElse(time.fromNanos()),
                 time.toNanos(),
                 leader,
                 "",
-                new RollCalls(story, leader, time, sent -> unasked.remove(sent.to())).peers(),
+                peers,
                 false);
     }
 }

@@ -79,6 +79,9 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                 .map(part -> queue(part.parties().get(0)))
                 .filter(queue -> queue.outdated() > 1)
                 .forEach(claims::add);
+        if (peers.stream().noneMatch(Peer::isObstacle) && !told.has(Path.Stopped.class)) {
+            told.last(Copy.GaveUp.class).flatMap(this::longerQueue).ifPresent(claims::add);
+        }
         claims.sort(Comparator.comparing(
                         (Claim one) -> !(one instanceof RollCall call && call.tooFew()))
                 .thenComparing(StretchStory::isRoutine));
@@ -252,5 +255,18 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         }
         return new Path.Queue(
                 time.fromNanos(), time.toNanos(), node, longestNanos, taken, outdated);
+    }
+
+    /** A queue in which a message waited longer than the client did. */
+    private Optional<Path.Queue> longerQueue(Copy.GaveUp client) {
+        return story.trace()
+                .of(Delivered.class)
+                .takeWhile(one -> one.atNanos() <= time.toNanos())
+                .filter(one -> one.arrivedNanos() >= time.fromNanos()
+                        && story.nodes().contains(one.to())
+                        && one.atNanos() - one.arrivedNanos()
+                                > client.operation().latencyNanos())
+                .findFirst()
+                .map(one -> queue(one.to()));
     }
 }

@@ -11,6 +11,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
@@ -64,8 +65,12 @@ final class GeneralsStory {
         tellTraitors(endNanos);
         long traitors = story.told()
                 .all(GeneralsClaim.Passed.class)
-                .filter(one ->
-                        !one.isLoyal() && story.trace().aftermath().liars().contains(one.general()))
+                .filter(one -> !one.isLoyal()
+                        && (story.trace().aftermath().liars().contains(one.general())
+                                || story.trace()
+                                        .of(FaultChanged.class)
+                                        .findAny()
+                                        .isEmpty()))
                 .count();
         if (3 * traitors >= story.nodes().size()) {
             story.add(

@@ -165,8 +165,10 @@ record OutageSentences(Notation say) {
                         : "");
         return switch (peer.fate()) {
             case UNDER_WAY -> who + " never took up " + message;
-            case DOWN -> who + was + "down";
-            case PAUSED -> who + was + "paused";
+            case DOWN ->
+                who + (peer.received() ? " got " + message + ", and crashed later" : was + "down");
+            case PAUSED ->
+                who + (peer.received() ? " got " + message + ", and paused later" : was + "paused");
             case LOST -> message + " to " + who + " was " + lost;
             case QUEUE_FULL -> message + " to " + who + " was dropped from a full queue";
             case LATE ->

@@ -51,7 +51,8 @@ record PathSentences(Notation say) {
                             .collect(Collectors.joining(", and "))
                     + ".";
         }
-        return "No node led for " + SimTime.length(path.untilNanos() - path.atNanos()) + ".";
+        return "No node led in the next " + SimTime.length(path.untilNanos() - path.atNanos())
+                + ".";
     }
 
     /** Continues a number; mutual messages are told without their directions. */
@@ -105,7 +106,8 @@ record PathSentences(Notation say) {
     private String refusal(Path.Refused refused) {
         String nodes = say.names(refused.by()) + (refused.by().size() > 1 ? " each" : "");
         if (refused.type().isEmpty() && refused.to().equals(refused.by())) {
-            return nodes + " lowered its guarantee";
+            return nodes
+                    + (refused.by().size() == 1 ? " lowered its guarantee" : " gave this reason");
         }
         boolean mutual =
                 refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);

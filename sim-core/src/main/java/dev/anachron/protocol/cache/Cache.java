@@ -27,12 +27,14 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A cache: it answers from what it has fetched until that is too old, and then fetches it again. Its
@@ -318,5 +320,11 @@ final class Cache implements Node {
             return rule + ", and began that time anew whenever another cache told of it";
         }
         return bugs.contains(Bug.FORGET_AGE) ? rule + ", however old it was on arrival" : rule;
+    }
+
+    @Override
+    public Value localValue(String key) {
+        Entry entry = entries.get(key);
+        return entry == null ? Value.NIL : entry.value();
     }
 }

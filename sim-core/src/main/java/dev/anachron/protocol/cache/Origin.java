@@ -135,4 +135,9 @@ final class Origin implements Node {
                 List.of(),
                 RoleKind.OTHER);
     }
+
+    @Override
+    public Value localValue(String key) {
+        return store.read(key).value();
+    }
 }

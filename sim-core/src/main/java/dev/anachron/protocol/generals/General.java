@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
@@ -18,6 +19,9 @@ import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A general: the first node is the commander, the others are his lieutenants. All of them execute
@@ -253,5 +256,10 @@ final class General implements Node {
                 fields.list(),
                 List.of(),
                 RoleKind.OTHER);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return store.read(key).value();
     }
 }

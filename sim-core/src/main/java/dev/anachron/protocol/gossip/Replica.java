@@ -26,6 +26,9 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,7 +37,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A replica, which answers clients from its own state and exchanges its state with others. */
 final class Replica implements Node {
@@ -263,5 +265,10 @@ final class Replica implements Node {
         NodeState.Fields fields =
                 new NodeState.Fields().put("objects", kept.objects().count());
         return new NodeState("replica", 0, false, fields.list(), List.of(), RoleKind.REPLICA);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return kept.objects().value(key);
     }
 }

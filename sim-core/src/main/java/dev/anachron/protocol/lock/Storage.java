@@ -2,6 +2,7 @@ package dev.anachron.protocol.lock;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.lock.LockMessage.Register;
 import dev.anachron.protocol.lock.LockMessage.Registered;
@@ -164,5 +165,10 @@ final class Storage implements Node {
                         .list(),
                 List.of(),
                 RoleKind.SERVICE);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return store.read(key).value();
     }
 }

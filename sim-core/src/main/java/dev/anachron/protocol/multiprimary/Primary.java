@@ -25,11 +25,13 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One of several primaries: it serves its clients from its own copy, and exchanges changes with the
@@ -279,5 +281,10 @@ final class Primary implements Node {
         NodeState.Fields fields =
                 new NodeState.Fields().put("objects", copies.size()).put("changes", changes.size());
         return new NodeState("primary", 0, false, fields.list(), List.of(), RoleKind.LEADER);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return copy(key).value();
     }
 }

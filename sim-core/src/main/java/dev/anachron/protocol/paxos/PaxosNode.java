@@ -3,6 +3,7 @@ package dev.anachron.protocol.paxos;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.paxos.PaxosMessage.Accept;
 import dev.anachron.protocol.paxos.PaxosMessage.Accepted;
@@ -205,5 +206,10 @@ final class PaxosNode implements Node {
     @Override
     public ConsensusState consensus() {
         return new StateReport(proposer, acceptor, learner);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return learner.state().read(key).value();
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.protocol.pbft;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.pbft.PbftMessage.Ask;
 import dev.anachron.protocol.pbft.PbftMessage.Checkpoint;
 import dev.anachron.protocol.pbft.PbftMessage.Commit;
@@ -109,5 +110,10 @@ final class PbftNode implements Node {
     @Override
     public NodeState state() {
         return new StateReport(replica, ordering, checkpoints, viewChanges).state();
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return replica.value(key);
     }
 }

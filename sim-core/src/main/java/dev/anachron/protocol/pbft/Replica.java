@@ -2,6 +2,7 @@ package dev.anachron.protocol.pbft;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.pbft.PbftDurable.Decided;
 import dev.anachron.protocol.pbft.PbftDurable.View;
@@ -275,5 +276,9 @@ final class Replica {
         if (!begun && !timer.isRunning()) {
             timer.start(null, out);
         }
+    }
+
+    Value value(String key) {
+        return state.read(key).value();
     }
 }

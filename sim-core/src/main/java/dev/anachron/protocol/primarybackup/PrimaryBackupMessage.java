@@ -5,9 +5,11 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Message;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The messages between the nodes. */
 sealed interface PrimaryBackupMessage extends Message {
@@ -33,6 +35,11 @@ sealed interface PrimaryBackupMessage extends Message {
             long done,
             long sentNanos)
             implements PrimaryBackupMessage {
+        @Override
+        public String gist() {
+            return entries.isEmpty() ? "empty" : "";
+        }
+
         long lastPosition() {
             return previous.position() + entries.size();
         }

@@ -1,6 +1,7 @@
 package dev.anachron.protocol.primarybackup;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Acknowledge;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Appoint;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Missing;
@@ -126,5 +127,10 @@ final class PrimaryBackupNode implements Node {
         return first instanceof Replicate one && second instanceof Replicate next
                 ? one.followedBy(next)
                 : null;
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return replica.state().read(key).value();
     }
 }

@@ -29,6 +29,11 @@ sealed interface QuorumMessage extends Message {
     /** Replica to coordinator: I have these versions, or newer ones. */
     record PutReply(Ticket ticket) implements QuorumMessage {
         @Override
+        public boolean isAcknowledgement() {
+            return true;
+        }
+
+        @Override
         public void describe(Description to) {
             to.word("PutReply").operation(ticket.client(), ticket.serial());
         }

@@ -2,6 +2,7 @@ package dev.anachron.protocol.quorum;
 
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.quorum.QuorumMessage.Accept;
 import dev.anachron.protocol.quorum.QuorumMessage.Get;
 import dev.anachron.protocol.quorum.QuorumMessage.GetReply;
@@ -166,5 +167,10 @@ final class QuorumNode implements Node {
         replica.hintsByHome().forEach((home, count) -> fields.put("hints for " + home, count));
         coordinator.describe(fields);
         return new NodeState("replica", 0, false, fields.list(), List.of(), RoleKind.REPLICA);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return replica.own(key).value();
     }
 }

@@ -4,9 +4,11 @@ import dev.anachron.base.Description;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Message;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The messages between Raft servers (Figure 2). */
 sealed interface RaftMessage extends Message {
@@ -46,6 +48,11 @@ sealed interface RaftMessage extends Message {
     /** The answer to RequestVote. */
     record VoteReply(long term, boolean granted) implements RaftMessage {
         @Override
+        public String gist() {
+            return granted ? "yes" : "no";
+        }
+
+        @Override
         public Message forged(RandomStream random) {
             return new VoteReply(term, !granted);
         }
@@ -76,6 +83,11 @@ sealed interface RaftMessage extends Message {
     /** The answer to PreVote. If granted, it has the term of the question, otherwise that of the voter. */
     record PreVoteReply(long term, boolean granted) implements RaftMessage {
         @Override
+        public String gist() {
+            return granted ? "yes" : "no";
+        }
+
+        @Override
         public Message forged(RandomStream random) {
             return new PreVoteReply(term, !granted);
         }
@@ -103,6 +115,11 @@ sealed interface RaftMessage extends Message {
             long round,
             long closedNanos)
             implements RaftMessage {
+        @Override
+        public String gist() {
+            return entries.isEmpty() ? "empty" : "";
+        }
+
         static final long NOTHING_CLOSED = Long.MIN_VALUE;
 
         AppendEntries(

@@ -1,6 +1,7 @@
 package dev.anachron.protocol.raft;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.raft.CopyMessage.AskCopy;
 import dev.anachron.protocol.raft.CopyMessage.TellCopy;
 import dev.anachron.protocol.raft.LogEntry.Content;
@@ -231,5 +232,10 @@ final class RaftNode implements Node {
     @Override
     public ConsensusState consensus() {
         return new StateReport(server);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return server.replica.read(key).value();
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.protocol.transactions;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.transactions.TransactionMessage.Returned;
 import dev.anachron.spi.Administer;
 import dev.anachron.spi.Durable;
@@ -16,12 +17,14 @@ import dev.anachron.spi.ReplicatedLog;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a replicated shard, as in Spanner (Corbett and others, 2012, section 2.1). A shard behaves like one {@link
@@ -223,5 +226,10 @@ final class ReplicatedNode implements Node {
     @Override
     public @Nullable Message combine(Message first, Message second) {
         return log.combine(first, second);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return database == null ? Value.NIL : database.localValue(key);
     }
 }

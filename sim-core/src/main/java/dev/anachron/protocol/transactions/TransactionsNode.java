@@ -1,6 +1,7 @@
 package dev.anachron.protocol.transactions;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.transactions.Locks.Lock;
 import dev.anachron.protocol.transactions.Register.Outcome;
 import dev.anachron.protocol.transactions.TransactionMessage.Abort;
@@ -37,6 +38,7 @@ import java.util.List;
  */
 final class TransactionsNode implements Node {
     private final NodeId self;
+    private final transient Shares shares;
     final Participant participant;
     final Coordinator coordinator;
     private final Oracle oracle;
@@ -47,6 +49,7 @@ final class TransactionsNode implements Node {
 
     TransactionsNode(NodeContext context, Shares shares, boolean shard) {
         this.self = context.self();
+        this.shares = shares;
         Rules rules = new Rules(context.settings(), context.nodes().size() == 1, shard);
         this.oracle = new Oracle(context, rules.usesClocks());
         this.replicated = rules.replicates();
@@ -200,5 +203,10 @@ final class TransactionsNode implements Node {
     private static String name(Lock lock) {
         return lock.target() + (lock.all() ? "*" : "") + (lock.writes() ? " written" : " read")
                 + " by";
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return shares.keeper(key).equals(self) ? participant.table.newest(key).value() : Value.NIL;
     }
 }

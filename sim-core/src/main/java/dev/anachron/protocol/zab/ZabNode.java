@@ -1,6 +1,7 @@
 package dev.anachron.protocol.zab;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.protocol.zab.ZabMessage.Ack;
 import dev.anachron.protocol.zab.ZabMessage.AckEpoch;
 import dev.anachron.protocol.zab.ZabMessage.Commit;
@@ -126,5 +127,10 @@ final class ZabNode implements Node {
     @Override
     public ConsensusState consensus() {
         return new StateReport(peer);
+    }
+
+    @Override
+    public Value localValue(String key) {
+        return peer.state().read(key).value();
     }
 }

@@ -151,7 +151,8 @@ final class FilmRecords {
 
     /** Whether the film follows the values of this object. */
     boolean hasValues(String key) {
-        return film.interior().holdings().stream().anyMatch(one -> one.object().equals(key));
+        return film.interior().holdings().stream()
+                .anyMatch(one -> one.object().equals(key) && one.hasVersions());
     }
 
     String name(int party) {
@@ -225,7 +226,7 @@ final class FilmRecords {
             since += at.get(row);
             long until = row + 1 < at.size() ? since + at.get(row + 1) : film.endNanos();
             long word = holding.value().get(row);
-            if (since < toNanos && until > fromNanos && word >= 0) {
+            if (since < toNanos && until > fromNanos && holding.version().get(row) >= 0) {
                 held.add(new Held(
                         Math.max(since, fromNanos),
                         Math.min(until, toNanos),

@@ -1,0 +1,153 @@
+package dev.anachron.load.course;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.text.Resources;
+import dev.anachron.text.UnreadableFileException;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** A lesson that plays a small scenario step by step. */
+public record LessonScript(String title, Scenario scenario, List<Step> steps) {
+    private static final String WHAT = "a lesson's steps";
+    private static final String SHIPPED = "/dev/anachron/run/course/lessons/";
+    private static final List<String> STEP_KEYS = List.of(
+            "variant",
+            "from",
+            "to",
+            "messages",
+            "draws",
+            "term",
+            "say",
+            "ask",
+            "choices",
+            "answer",
+            "chart",
+            "experiment");
+    private static final List<String> DETAILS = List.of("roles", "terms", "logs", "timers");
+
+    /**
+     * One card, and the part of a run that plays with it. With a question, it plays after the choice.
+     *
+     * @param messages the labels of those messages between nodes that are drawn, by their names
+     * @param draws what nodes show beside their values
+     * @param term the concept that {@code say} defines; empty for none
+     * @param timeSpent whether "Where the time went" takes the place of the cluster
+     * @param experiment the scenario whose curve does so; empty for none
+     */
+    public record Step(
+            int variant,
+            long fromNanos,
+            long toNanos,
+            Map<String, String> messages,
+            List<String> draws,
+            String term,
+            String say,
+            String ask,
+            List<String> choices,
+            String answer,
+            boolean timeSpent,
+            String experiment) {}
+
+    /** The lesson of this name that comes with Anachron, or else the file beside a syllabus. */
+    static Source find(Source syllabus, String name) throws UnreadableFileException {
+        String resource = SHIPPED + name + ".yaml";
+        return name.matches("[a-z-]+") && LessonScript.class.getResource(resource) != null
+                ? new Source(name + ".yaml", Resources.text(LessonScript.class, resource))
+                : SourceFiles.beside(syllabus, name, WHAT);
+    }
+
+    public static LessonScript read(Source source) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        Fields fields = Fields.of(
+                TreeParser.parseFile(source, WHAT, problems),
+                WHAT,
+                List.of("title", "scenario", "steps"),
+                problems);
+        problems.throwIfAny();
+        String title =
+                Objects.requireNonNull(fields).require("title", "One server", String::strip, "");
+        Tree written = fields.need(
+                "scenario", "{ name: one, duration: 1s, cluster: { protocol: raft, nodes: 1 } }");
+        fields.need("steps", "[{ to: 1s, say: The client writes. }]");
+        problems.throwIfAny();
+        Scenario scenario = ScenarioLoader.loadPart(
+                        source, Tree.mappingOf(written, fields.placeOf("scenario")))
+                .scenario();
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(0, 0, 0, Map.of(), List.of(), "", "", "", List.of(), "", false, ""));
+        fields.eachMap(
+                "steps",
+                "a step",
+                STEP_KEYS,
+                one -> steps.add(step(one, steps.get(steps.size() - 1), scenario)));
+        if (steps.size() == 1) {
+            problems.add(fields.placeOf("steps"), "no steps; expected at least one");
+        }
+        problems.throwIfAny();
+        return new LessonScript(title, scenario, List.copyOf(steps.subList(1, steps.size())));
+    }
+
+    private static Step step(Fields fields, Step before, Scenario scenario) {
+        Problems problems = fields.problems();
+        List<String> names =
+                scenario.variants().stream().map(Scenario.Variant::name).toList();
+        int variant = names.indexOf(fields.read(
+                "variant", Names.oneOf(names, name -> name), names.get(before.variant)));
+        long from = fields.read(
+                "from", Quantities::duration, variant == before.variant ? before.toNanos : 0);
+        long to = fields.read("to", Quantities::duration, from);
+        long end = scenario.variants().get(variant).setup().durationNanos();
+        if (to < from || to > end) {
+            problems.add(
+                    fields.place(),
+                    "the step ends at " + SimTime.length(to) + "; expected " + SimTime.length(from)
+                            + " to " + SimTime.length(end));
+        }
+        Map<String, String> messages =
+                new TreeMap<>(fields.find("messages") == null ? before.messages : Map.of());
+        Fields.entries(
+                        fields.find("messages"),
+                        "'messages'",
+                        "labels such as { Replicate: copy }",
+                        problems)
+                .forEach(one -> messages.put(one.key(), Tree.textOf(one.value())));
+        String ask = fields.read("ask", String::strip, "");
+        List<String> choices = fields.find("choices") == null
+                ? List.of("Yes", "No")
+                : Fields.scalars(fields.find("choices"), String::strip, problems);
+        return new Step(
+                variant,
+                from,
+                to,
+                messages,
+                fields.find("draws") == null
+                        ? before.draws
+                        : Fields.scalars(
+                                fields.find("draws"), Names.oneOf(DETAILS, name -> name), problems),
+                fields.read("term", String::strip, ""),
+                fields.require("say", "The client writes.", String::strip, ""),
+                ask,
+                choices,
+                ask.isEmpty()
+                        ? ""
+                        : fields.require("answer", "Yes", Names.oneOf(choices, name -> name), ""),
+                fields.optional("chart", Names.oneOf(List.of("where-the-time-went"), name -> name))
+                        != null,
+                fields.read("experiment", String::strip, ""));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.anachron.teach.course;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.load.course.LessonScript;
+import dev.anachron.page.HighlightSelector;
+import dev.anachron.page.LessonLinks;
+import dev.anachron.page.LessonView;
+import dev.anachron.page.PageView;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
+import dev.anachron.player.FilmRecorder;
+import dev.anachron.player.FilmText;
+import dev.anachron.report.Report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Turns the runs of a lesson's script into its page. */
+final class LessonPage {
+    private LessonPage() {}
+
+    /** @param curves the answers of experiments, by their names */
+    static LessonView of(
+            LessonScript script, Report report, Map<String, Figure> curves, LessonLinks links) {
+        JsonArray steps = new JsonArray();
+        List<String> charts = new ArrayList<>();
+        for (LessonScript.Step step : script.steps()) {
+            JsonObject one = steps.addObject()
+                    .put("film", step.variant())
+                    .put("from", step.fromNanos())
+                    .put("to", step.toNanos())
+                    .put("term", step.term())
+                    .put("say", step.say());
+            JsonObject plain = one.putObject("plain");
+            step.draws().forEach(plain.putArray("draws")::add);
+            step.messages().forEach(plain.putObject("messages")::put);
+            if (!step.ask().isEmpty()) {
+                step.choices()
+                        .forEach(one.put("ask", step.ask())
+                                .put("answer", step.answer())
+                                .putArray("choices")::add);
+            }
+            (step.timeSpent()
+                            ? new TimeSpentComparison().draw(report)
+                            : Optional.ofNullable(curves.get(step.experiment())))
+                    .ifPresent(figure -> {
+                        one.put("chart", charts.size());
+                        charts.add(Svg.render(figure.drawing(), "chart-" + charts.size()));
+                    });
+        }
+        long events = PageView.eventsOfEach(report.variants().size());
+        return new LessonView(
+                script.title(),
+                steps.pretty(),
+                report.variants().stream()
+                        .map(judged -> FilmText.of(FilmRecorder.record(
+                                        judged,
+                                        HighlightSelector.withoutVerdicts(judged, 0, events))
+                                .film()))
+                        .toList(),
+                charts,
+                links);
+    }
+}

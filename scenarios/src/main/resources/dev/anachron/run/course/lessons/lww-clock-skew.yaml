@@ -1,0 +1,37 @@
+title: Which write was the last?
+scenario:
+  name: lww-clock-skew
+  duration: 2s
+  base: clocks
+  cluster: { protocol: quorum, nodes: 3, settings: { order: clock }, clocks: { n1: { offset: 2s } } }
+  network: { latency: 10ms }
+  clients: [{ name: ann, sees: n1 }, { name: bob, sees: n2 }]
+  script:
+    - { at: 100ms, client: ann, write: { x: 1 } }
+    - { at: 1100ms, client: bob, write: { x: 2 } }
+    - { at: 1500ms, client: bob, read: x }
+  expect: { linearizable: violated }
+  variants:
+    counted: { cluster.settings.order: read-first, expect: { linearizable: holds } }
+steps:
+  - messages: { Put: copy }
+    term: Timestamp
+    say: The server that takes a write marks it with the time on its own clock. Replicas keep the value with the greatest timestamp.
+  - to: 300ms
+    term: Clock skew
+    say: No two clocks agree exactly. That of n1 is 2 s ahead. ann writes 1 there.
+  - ask: One second later, bob writes 2 at n2. Then he reads. What does he get?
+    choices: [1, 2, An error]
+    answer: 1
+    to: 1700ms
+    say: By the timestamps, ann's write is a second newer than his. Every replica drops his 2, though he is told that it is done.
+  - variant: counted
+    messages: { Put: copy, Get: "your number?", GetReply: my number }
+    from: 300ms
+    say: Go back. Now a server first asks a majority for the greatest number that a write has, and gives the new write the next one.
+  - ask: The clock of n1 is still wrong. Does bob's write survive?
+    answer: Yes
+    to: 1300ms
+    say: That majority knows ann's write, so his gets a greater number. It costs another round of messages.
+  - term: Logical clock
+    say: A counter that orders events by what was known before them, and not by the time of day.
