@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Rows as RFC 4180 has them. */
-final class Csv {
+public final class Csv {
     private Csv() {}
 
-    static String row(List<String> fields) {
+    public static String row(List<String> fields) {
         return fields.stream().map(Csv::field).collect(Collectors.joining(",", "", "\r\n"));
     }
 
@@ -17,7 +17,7 @@ final class Csv {
     }
 
     /** A user's text, which a spreadsheet must not take for a formula. */
-    static String text(String text) {
+    public static String text(String text) {
         return text.matches("(?s)\\s*[-=+@].*") ? "'" + text : text;
     }
 }

@@ -30,13 +30,9 @@ import dev.anachron.cli.teach.SiteCommand;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.plugin.UnusableProtocolException;
+import dev.anachron.program.ProgramProtocol;
 import dev.anachron.run.Version;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -47,6 +43,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** The command whose subcommands are all others. */
 @Command(
@@ -197,17 +200,20 @@ final class Anachron {
 
     /** Runs the selected command with the user's protocols. */
     private int execute(ParseResult parsed) {
+        CommandLine last =
+                parsed.asCommandLineList().get(parsed.asCommandLineList().size() - 1);
         OwnProtocols known;
         try {
             known = OwnProtocols.from(own, ownArguments);
         } catch (UnusableProtocolException e) {
-            List<CommandLine> asked = parsed.asCommandLineList();
-            if (asked.get(asked.size() - 1).getCommand() instanceof GradeCommand grade) {
+
+            if (last.getCommand() instanceof GradeCommand grade && !e.isOfMachine()) {
                 grade.giveNoPoints(String.valueOf(e.getMessage()));
             }
-            throw new ParameterException(asked.get(asked.size() - 1), e.getMessage());
+            throw new ParameterException(last, e.getMessage());
         }
         try {
+            known.programs().forEach(program -> checkTools(program, last));
             return new RunLast().execute(parsed);
         } finally {
             known.remarks().forEach(remark -> err(parsed).println("Note: " + remark + "."));
@@ -224,5 +230,17 @@ final class Anachron {
         public String[] getVersion() {
             return new String[] {"anachron " + Version.text()};
         }
+    }
+
+    /** A fault of the machine must cost no points. Other commands go on with a note. */
+    private static void checkTools(ProgramProtocol program, CommandLine command) {
+        if (command.getCommand() instanceof GradeCommand) {
+            program.missingInterpreter().or(program::lackOfVirtualTime).ifPresent(lack -> {
+                throw new ParameterException(command, "nothing was graded: " + lack);
+            });
+        }
+        program.lackOfVirtualTime()
+                .ifPresent(lack -> command.getErr().println("Note: " + lack + "."));
+        command.getErr().flush();
     }
 }

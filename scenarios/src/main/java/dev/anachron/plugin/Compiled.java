@@ -61,7 +61,7 @@ final class Compiled implements AutoCloseable {
     Path classesOf(Path place) throws UnusableProtocolException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new UnusableProtocolException(place, NO_COMPILER);
+            throw UnusableProtocolException.ofMachine(place, NO_COMPILER);
         }
         try {
             Path classes = Files.createTempDirectory("anachron-classes");

@@ -2,12 +2,16 @@ package dev.anachron.plugin;
 
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.JavaProgramClasses;
+import dev.anachron.program.MissingToolException;
 import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The protocols of the user: every class in a jar, a folder of classes or a source file that
@@ -143,7 +146,8 @@ public final class OwnProtocols implements AutoCloseable {
     }
 
     private void load(List<Path> places) throws UnusableProtocolException {
-        for (Path place : places) {
+        for (Path given : places) {
+            Path place = Submission.codeIn(given);
             Program program = Program.in(place);
             if (program != null) {
                 add(place, protocolOf(place, program.with(arguments)));
@@ -189,6 +193,8 @@ public final class OwnProtocols implements AutoCloseable {
             throws UnusableProtocolException {
         try {
             return new ProgramProtocol(program);
+        } catch (MissingToolException e) {
+            throw UnusableProtocolException.ofMachine(place, String.valueOf(e.getMessage()));
         } catch (MisbehavedProgramException e) {
             throw new UnusableProtocolException(place, String.valueOf(e.getMessage()));
         }
@@ -208,7 +214,7 @@ public final class OwnProtocols implements AutoCloseable {
         return programs().flatMap(program -> program.remarks().stream()).toList();
     }
 
-    private Stream<ProgramProtocol> programs() {
+    public Stream<ProgramProtocol> programs() {
         return added.stream()
                 .filter(ProgramProtocol.class::isInstance)
                 .map(ProgramProtocol.class::cast);
@@ -227,7 +233,7 @@ public final class OwnProtocols implements AutoCloseable {
             }
             return compiled.classesOf(place);
         } catch (NoClassDefFoundError e) {
-            throw new UnusableProtocolException(place, Compiled.NO_COMPILER);
+            throw UnusableProtocolException.ofMachine(place, Compiled.NO_COMPILER);
         }
     }
 

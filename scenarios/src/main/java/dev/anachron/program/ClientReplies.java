@@ -2,14 +2,17 @@ package dev.anachron.program;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** Turns a program's messages to clients into responses. */
 record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload workload) {
@@ -39,6 +42,15 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
             end = MaelstromReplies.counted(end, workload, request.command(), written);
         }
         if (end instanceof MaelstromWorkload.End.Done done) {
+            if (!request.command().readsOnly()
+                    && !done.value().equals(Value.of(false))
+                    && ProgramProtocol.isOn(ProgramProtocol.COMPLETE_FACTS, context.settings())
+                    && !run.logs.isCommitted(request)) {
+                throw new MisbehavedProgramException(
+                        "the program acknowledges " + client + "'s "
+                                + request.command().text()
+                                + ", which is in no committed entry; expected the facts 'append' and 'commit' first");
+            }
             out.reply(
                     request,
                     request.done(

@@ -3,6 +3,9 @@ package dev.anachron.program;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.text.Resources;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -14,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
 
 /** A started Python that forks the nodes of one run at a time; see {@code fork_server.py}. It never runs the program, so it holds no state of a run. */
 final class ForkServer {
@@ -100,7 +103,13 @@ final class ForkServer {
     }
 
     private void kill() {
-        server.destroyForcibly().onExit().join();
+        try {
+            // Unlike onExit, this needs no thread of the common pool, which may be parked while
+            // Java ends.
+            server.destroyForcibly().waitFor(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** A child of the server. Its number is not used again before the server has asked for its exit code. */

@@ -1,5 +1,7 @@
 package dev.anachron.program;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.Deque;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /** The fork servers of a program that no run uses at present. They end when no further run has come for a moment. */
 final class ForkServers {
@@ -23,10 +24,11 @@ final class ForkServers {
         this.possible = !command.isEmpty() && Threads.canBeSeen();
     }
 
-    /** One for a run; null if its nodes are started in the ordinary way, as those of the first run are. */
+    /** One for a run; null if the program cannot be forked. The first run gets one, too, since Python 3.13 draws random bytes at a plain start. */
     @Nullable
     ForkServer borrow(Path library) {
-        if (runs.incrementAndGet() == 1 || !possible) {
+        runs.incrementAndGet();
+        if (!possible) {
             return null;
         }
         ForkServer server = idle.poll();

@@ -1,7 +1,6 @@
 package dev.anachron.program;
 
 import dev.anachron.codec.json.JsonObject;
-import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.text.Resources;
 
 import java.io.IOException;
@@ -139,8 +138,8 @@ final class GoOverlay {
         }
     }
 
-    private MisbehavedProgramException unknown(String file) {
-        return new MisbehavedProgramException("Anachron cannot give virtual time to " + version
+    private MissingToolException unknown(String file) {
+        return new MissingToolException("Anachron cannot give virtual time to " + version
                 + ", whose " + file + " it does not know; expected Go " + GoPackage.KNOWN
                 + ", or a file built with GOOS=wasip1 GOARCH=wasm");
     }

@@ -3,10 +3,10 @@ package dev.anachron.program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -16,11 +16,18 @@ import java.util.stream.Stream;
  * longer than the interpreter's own start. Each run starts every node, so that script is used only once.
  */
 final class Interpreters {
+    private static final String PYTHON = "python3";
+
     /** The arguments with which an interpreter prints its own path. */
     private static final Map<String, String[]> QUESTIONS = Map.of(
-            "python3", new String[] {"-c", "import sys; print(sys.executable)"},
-            "node", new String[] {"-p", "process.execPath"},
-            "ruby", new String[] {"-e", "puts RbConfig.ruby"});
+            PYTHON,
+            new String[] {
+                "-c", "import os, sys; sys.stdout.buffer.write(os.fsencode(sys.executable))"
+            },
+            "node",
+            new String[] {"-p", "process.execPath"},
+            "ruby",
+            new String[] {"-e", "puts RbConfig.ruby"});
 
     private static final int SECONDS = 20;
 
@@ -35,32 +42,52 @@ final class Interpreters {
 
     private static String find(String name) {
         String[] question = QUESTIONS.get(name);
-        if (question == null || !isScript(name)) {
+        if (question == null
+                || onPath(name)
+                        .filter(first -> !Program.begin(first).startsWith("#!"))
+                        .isPresent()) {
             return name;
         }
+        // On Windows, python3 is at best a link to the store (docs.python.org, "Using Python on
+        // Windows").
+        return (name.equals(PYTHON) ? Stream.of(name, "py", "python") : Stream.of(name))
+                .flatMap(one -> ask(one, question).stream())
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** Whether this command starts Python 3. */
+    static boolean isPython(String command) {
+        return ask(command, Objects.requireNonNull(QUESTIONS.get(PYTHON))).isPresent();
+    }
+
+    private static Optional<String> ask(String name, String[] question) {
         try {
             Process asked = new ProcessBuilder(name, question[0], question[1])
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             String path = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .trim();
-            boolean ended = asked.waitFor(SECONDS, TimeUnit.SECONDS);
-            return ended && Files.isExecutable(Path.of(path)) ? path : name;
+            return asked.waitFor(SECONDS, TimeUnit.SECONDS)
+                            && asked.exitValue() == 0
+                            && !path.isEmpty()
+                            && new File(path).canExecute()
+                    ? Optional.of(path)
+                    : Optional.empty();
         } catch (IOException e) {
-            return name;
+            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return name;
+            return Optional.empty();
         }
     }
 
-    private static boolean isScript(String name) {
+    static Optional<Path> onPath(String name) {
         String folders = Objects.requireNonNullElse(System.getenv("PATH"), "");
         return Stream.of(folders.split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
+                .map(folder -> new File(folder, name))
+                .filter(File::canExecute)
                 .findFirst()
-                .filter(first -> Program.begin(first).startsWith("#!"))
-                .isPresent();
+                .map(File::toPath);
     }
 }

@@ -6,6 +6,11 @@ import dev.anachron.codec.json.JsonObject;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.result.JsonTree;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
@@ -22,8 +27,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** One start of a {@link JavaProgram}. The public static methods are for its rewritten classes. */
 public final class JavaGuest implements Guest {
@@ -90,8 +93,8 @@ public final class JavaGuest implements Guest {
             throw floods(LOG_AT_MOST);
         } else if (++guest.jumps % JUMPS_PER_CHECK == 0
                 && System.nanoTime() - guest.begunNanos > guest.patienceNanos) {
-            throw new StopError(
-                    "hangs: it still works after " + guest.patienceNanos / SimTime.SECOND + " s");
+            throw new StopError("hangs: it still works after "
+                    + guest.patienceNanos / SimTime.SECOND + " s of real time");
         }
     }
 

@@ -10,6 +10,9 @@ import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Store;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +20,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The entries that the programs of a run have noted, with the clients' requests in them. It gives answers the versions that Maelstrom's protocol lacks. */
 final class NotedLogs {
@@ -32,6 +34,8 @@ final class NotedLogs {
     private final Map<String, NavigableMap<Long, Store.Cell>> states = new HashMap<>();
 
     private long lastExecuted;
+    private long lastCommitted;
+    private final Map<ClientEntry, Long> firstPositions = new HashMap<>();
 
     /** The content of an entry for a request. */
     record ClientEntry(NodeId client, long serial, Command command) implements Described {
@@ -60,6 +64,7 @@ final class NotedLogs {
         entries.computeIfAbsent(node, unused -> new HashMap<>()).put(entry, content);
         if (content instanceof ClientEntry request) {
             appended.put(request, entry);
+            firstPositions.merge(request, entry.position(), Math::min);
         }
     }
 
@@ -127,5 +132,15 @@ final class NotedLogs {
                         .limit(1)
                         .filter(cell -> !command.matches(cell.value()));
         return fitting.findFirst().map(Store.Cell::version).orElse(Version.NONE);
+    }
+
+    void committed(long position) {
+        lastCommitted = Math.max(lastCommitted, position);
+    }
+
+    /** Whether it has been at a position up to which the log is committed. */
+    boolean isCommitted(Request request) {
+        return firstPositions.getOrDefault(ClientEntry.of(request), Long.MAX_VALUE)
+                <= lastCommitted;
     }
 }

@@ -4,6 +4,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.spi.NodeContext;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,14 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Starts the processes of one run, and owns their files. */
 final class ProcessStarter {
     /** Otherwise Python orders sets of texts differently in each process, and the tasks of Rust's Tokio race on several threads. */
     static final Map<String, String> REPEATABLE =
-            Map.of("PYTHONHASHSEED", "0", "TOKIO_WORKER_THREADS", "1");
+            Map.of("PYTHONHASHSEED", "0", "TOKIO_WORKER_THREADS", "1", "PYTHONIOENCODING", "utf-8");
+
+    static final String REMEDY =
+            "let the program work in steps, as the Raft lab's starters do (see 'Programs as nodes' in the manual), or use Linux with cc, as in WSL or a container";
 
     private final ProgramProtocol protocol;
     private final Path folder;
@@ -44,7 +50,7 @@ final class ProcessStarter {
     ProcessStarter(ProgramProtocol protocol) throws IOException {
         this.protocol = protocol;
         this.ofGo = protocol.program().isGo();
-        this.library = ofGo ? null : Compiled.LIBRARY;
+        this.library = ofGo || protocol.stepped() != null ? null : Compiled.LIBRARY;
         this.folder = Files.createTempDirectory("anachron-programs").toAbsolutePath();
         this.nodeJsRandom = new NodeJsRandom(folder);
         this.server = library == null ? null : protocol.forkServers().borrow(library);
@@ -56,7 +62,9 @@ final class ProcessStarter {
 
     /** Whether the program is known to get no virtual time. */
     boolean lacksClock() {
-        return !ofGo && (library == null || protocol.program().isStatic());
+        return !ofGo
+                && protocol.stepped() == null
+                && (library == null || protocol.program().isStatic());
     }
 
     /** Starts a node whose clocks are ahead by this much. */
@@ -64,6 +72,16 @@ final class ProcessStarter {
         long seed = context.random().nextLong();
         Path own = folder.resolve(context.self().name() + "-" + ++starts);
         Path files = Files.createDirectories(filesOf(context.self()));
+        boolean inPrivate =
+                ProgramProtocol.isOn(ProgramProtocol.PRIVATE_FOLDERS, context.settings());
+        SteppedProgram stepped = protocol.stepped();
+        if (stepped != null) {
+            try {
+                return stepped.start(seed, inPrivate ? files : Path.of("").toAbsolutePath(), files);
+            } catch (IOException e) {
+                throw notStarted(e);
+            }
+        }
         Map<String, String> environment = new HashMap<>(REPEATABLE);
         environment.put(OrphanProcesses.MARK, own.toString());
         environment.put("ANACHRON_FOLDER", files.toString());
@@ -76,8 +94,7 @@ final class ProcessStarter {
                     context.clock().wallNanos() + aheadNanos);
             clock.putInto(environment, library);
         }
-        boolean inPrivate =
-                ProgramProtocol.isOn(ProgramProtocol.PRIVATE_FOLDERS, context.settings());
+
         if (inPrivate) {
             environment.put("PWD", files.toString());
         }
@@ -100,8 +117,7 @@ final class ProcessStarter {
             builder.environment().putAll(setup.environment());
             return builder.start();
         } catch (IOException e) {
-            throw new MisbehavedProgramException(
-                    "'" + program.file() + "' cannot be started: " + program.obstacle(e));
+            throw notStarted(e);
         }
     }
 
@@ -127,5 +143,22 @@ final class ProcessStarter {
             protocol.forkServers().giveBack(server);
         }
         TemporaryFolders.delete(folder);
+    }
+
+    private MisbehavedProgramException notStarted(IOException cause) {
+        return new MisbehavedProgramException("'" + protocol.program().file()
+                + "' cannot be started: " + protocol.program().obstacle(cause));
+    }
+
+    /** Why this machine cannot give virtual time to a program that does not work in steps. */
+    static Optional<String> lackOfVirtualTime(Program program) {
+        return (!Threads.canBeSeen()
+                        ? Optional.of("Linux's /proc")
+                        : program.isGo() || Compiled.LIBRARY != null
+                                ? Optional.<String>empty()
+                                : Optional.of(
+                                        "a C compiler (cc), glibc, and a temporary folder in which programs may run"))
+                .map(needed -> "the program gets no virtual time here, which needs " + needed + "; "
+                        + REMEDY);
     }
 }

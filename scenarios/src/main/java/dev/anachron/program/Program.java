@@ -2,6 +2,10 @@ package dev.anachron.program;
 
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.guest.Sandbox;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A program that the user named on the command line.
@@ -25,6 +28,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     private static final String WEB_ASSEMBLY = "\0asm";
     private static final String ENV = "#!/usr/bin/env ";
     private static final int SHOWN = 80;
+    private static final int CODE_AT_MOST = 1 << 25;
 
     private static final Map<String, String> INTERPRETERS = Map.of(
             "py", "python3", "js", "node", "mjs", "node", "rb", "ruby", "pl", "perl", "sh", "sh");
@@ -55,8 +59,13 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         if (Files.isExecutable(file) && startsLikeProgram(begin)) {
             String line = firstLine(file);
             String named = line.startsWith(ENV) ? line.substring(ENV.length()) : "";
-            String found = Interpreters.behind(named);
-            return new Program(file, found.equals(named) ? List.of(path) : List.of(found, path));
+            String found = Interpreters.behind(named.strip());
+            // Windows ignores the first line, and Unix takes its carriage return for a part of the
+            // name.
+            if (!path.endsWith(".py") || !(line.endsWith("\r") || File.separatorChar != '/')) {
+                return new Program(
+                        file, found.equals(named.strip()) ? List.of(path) : List.of(found, path));
+            }
         }
         String ending = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         String interpreter = INTERPRETERS.get(ending);
@@ -75,7 +84,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
             List<String> words = new ArrayList<>(command);
             if (isGo()) {
                 words.add(new GoPackage(file)
-                        .build(TemporaryFolders.untilExit("anachron-go"), remarks)
+                        .build(TemporaryFolders.untilExit("anachron-go"), isStepped(), remarks)
                         .toString());
             } else if (command.isEmpty() && !arguments.isEmpty()) {
                 throw new MisbehavedProgramException("a program in WebAssembly takes no arguments");
@@ -89,7 +98,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
 
     /** The interpreter, the script and its arguments; empty unless it is a script for plain {@code python3}. */
     List<String> asPython() {
-        if (command.isEmpty() || command.get(0).matches("(.*/)?python[3.\\d]*")) {
+        if (command.isEmpty() || command.get(0).matches("(.*[/\\\\])?python[3.\\d]*(\\.exe)?")) {
             return command;
         }
         String line = firstLine(file);
@@ -173,5 +182,11 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         } catch (IOException e) {
             throw new MisbehavedProgramException("it cannot be read: " + e.getMessage());
         }
+    }
+
+    /** Whether its code says that it works in steps; see {@link SteppedProcess}. */
+    boolean isStepped() {
+        return (isGo() ? GoPackage.files(file) : List.of(file))
+                .stream().anyMatch(one -> head(one, CODE_AT_MOST).contains(SteppedProcess.STEP));
     }
 }

@@ -11,11 +11,14 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.text.Nearest;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the lines of one process into facts and reasons, and keeps the state that they describe. */
 final class ProgramFacts implements ConsensusState {
@@ -23,6 +26,7 @@ final class ProgramFacts implements ConsensusState {
 
     private final NodeContext context;
     private final ProgramRun run;
+    private final boolean ofRaft;
     private final SortedMap<NodeId, Long> matches = new TreeMap<>();
     private Fact.@Nullable Role role;
     private long committed;
@@ -32,41 +36,50 @@ final class ProgramFacts implements ConsensusState {
     ProgramFacts(NodeContext context, ProgramRun run) {
         this.context = context;
         this.run = run;
+        this.ofRaft = context.settings().has(ProgramProtocol.RULES)
+                && context.settings().choice(ProgramProtocol.RULES).equals("raft");
     }
 
     void take(FactLine line, Outbox out) {
         switch (line.kind) {
             case ROLE -> takeRole(line, out);
             case VOTE ->
-                out.note(new Fact.Voted(node(line, "candidate"), "term", line.number("term")));
+                note(out, new Fact.Voted(node(line, "candidate"), "term", line.number("term")));
             case PROMISE ->
-                out.note(new Fact.Voted(node(line, "proposer"), "ballot", line.number("ballot")));
-            case APPEND -> out.note(new Fact.Append(entry(line, "term"), stored(line, "term")));
+                note(out, new Fact.Voted(node(line, "proposer"), "ballot", line.number("ballot")));
+            case APPEND -> note(out, new Fact.Append(entry(line, "term"), stored(line, "term")));
             case ACCEPT ->
-                out.note(new Fact.Accepted(entry(line, "ballot"), stored(line, "ballot")));
+                note(out, new Fact.Accepted(entry(line, "ballot"), stored(line, "ballot")));
             case CHOSEN ->
-                out.note(new Fact.Chosen(
-                        entry(line, "ballot"),
-                        stored(line, "ballot"),
-                        line.has("client") ? request(line).command() : null));
-            case TRUNCATE -> out.note(new Fact.Truncate(line.index(1)));
-            case RECOVER -> out.note(new Fact.Recover(line.index(0)));
+                note(
+                        out,
+                        new Fact.Chosen(
+                                entry(line, "ballot"),
+                                stored(line, "ballot"),
+                                line.has("client") ? request(line).command() : null));
+            case TRUNCATE -> note(out, new Fact.Truncate(line.index(1)));
+            case RECOVER -> note(out, new Fact.Recover(line.index(0)));
             case COMMIT -> {
                 if (line.index(0) != committed) {
                     committed = line.index(0);
-                    out.note(new Fact.Commit(committed));
+                    run.logs.committed(committed);
+                    note(out, new Fact.Commit(committed));
                 }
             }
             case APPLY ->
-                out.note(run.logs.applied(context.self(), reached(line), line.flag("duplicate")));
-            case SNAPSHOT -> out.note(new Fact.Snapshot(entry(line, "term"), false));
-            case INSTALL -> out.note(new Fact.Snapshot(reached(line), true));
+                note(out, run.logs.applied(context.self(), reached(line), line.flag("duplicate")));
+            case SNAPSHOT -> note(out, new Fact.Snapshot(entry(line, "term"), false));
+            case INSTALL -> note(out, new Fact.Snapshot(reached(line), true));
             case MATCH -> matches.put(node(line, "node"), line.index(0));
             case READ ->
-                out.note(new Fact.Served(
-                        request(line).client(),
-                        request(line).serial(),
-                        line.has("how") ? new Phrase(line.text("how")) : Fact.Served.OWN_COPY));
+                note(
+                        out,
+                        new Fact.Served(
+                                request(line).client(),
+                                request(line).serial(),
+                                line.has("how")
+                                        ? new Phrase(line.text("how"))
+                                        : Fact.Served.OWN_COPY));
             case REFUSE -> out.refuses(party(line), new Phrase(line.text("why")));
             case WAIT -> out.waits(party(line), new Phrase(line.text("what")));
         }
@@ -81,7 +94,7 @@ final class ProgramFacts implements ConsensusState {
         if (!next.equals(role)) {
             role = next;
             matches.clear();
-            out.note(next);
+            note(out, next);
         }
     }
 
@@ -158,5 +171,19 @@ final class ProgramFacts implements ConsensusState {
                 .count("applied", applied.position());
         matches.forEach(fields::match);
         return new NodeState(role.role(), role.epoch(), role.leads(), fields.list());
+    }
+
+    /** The node gets an input with this vector clock. */
+    void begins(Map<NodeId, Long> clock) {
+        if (ofRaft) {
+            run.evidence.begins(context.self(), clock);
+        }
+    }
+
+    private void note(Outbox out, Fact fact) {
+        out.note(fact);
+        if (ofRaft) {
+            run.evidence.take(context.self(), fact, context.nodes().size());
+        }
     }
 }

@@ -1,9 +1,12 @@
 package dev.anachron.program;
 
 import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
-import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
 
 /**
  * A message as a program wrote it.
@@ -11,8 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param type the type in its body, which faults and reports use
  * @param source the sender that it names; null for the node itself
  * @param body the other fields
+ * @param clock its sender's, for {@link MessageEvidence}; empty where that is not kept
  */
-record ProgramMessage(String type, @Nullable String source, RawObject body) implements Message {
+record ProgramMessage(String type, @Nullable String source, RawObject body, Map<NodeId, Long> clock)
+        implements Message {
+    ProgramMessage(String type, @Nullable String source, RawObject body) {
+        this(type, source, body, Map.of());
+    }
+
     @Override
     public void describe(Description to) {
         to.word(type);

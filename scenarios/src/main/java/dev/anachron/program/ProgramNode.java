@@ -18,6 +18,9 @@ import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.LogLine;
 import dev.anachron.trace.TraceEvent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node that is a process of the user's program. It receives one message at a time. Everything
@@ -127,6 +129,7 @@ final class ProgramNode implements Node {
             aheadNanos = 0;
             continueHandshake(0, out);
         });
+        run.protocol.refuseUnseenTimers(program());
     }
 
     private void continueHandshake(long againNanos, Outbox out) {
@@ -157,6 +160,7 @@ final class ProgramNode implements Node {
         } else if (message instanceof Request request) {
             handle(out, () -> ask(request, out));
         } else if (message instanceof ProgramMessage sent) {
+            facts.begins(sent.clock());
             handle(
                     out,
                     () -> tell(
@@ -201,6 +205,7 @@ final class ProgramNode implements Node {
     /** Gives the program an input, and lets it run until it waits. */
     private void handle(Outbox out, Runnable input) {
         try {
+            facts.begins(Map.of());
             setClocks();
             input.run();
             runUntilIdle(out);
@@ -338,7 +343,10 @@ final class ProgramNode implements Node {
         }
         String self = context.self().name();
         ProgramMessage written = new ProgramMessage(
-                type, source == null || source.equals(self) ? null : source, body);
+                type,
+                source == null || source.equals(self) ? null : source,
+                body,
+                run.evidence.clock(context.self()));
         NodeId node = nodes.get(to);
         if (to.equals(self)) {
             run.sentLocally(1);
@@ -346,6 +354,11 @@ final class ProgramNode implements Node {
         } else if (node != null) {
             out.send(node, written);
         } else if (Services.NAMES.contains(to)) {
+            if (context.settings().has(ProgramProtocol.SERVICES)
+                    && !context.settings().flag(ProgramProtocol.SERVICES)) {
+                throw new MisbehavedProgramException("the program sends '" + type + "' to " + to
+                        + ", but this scenario has no services");
+            }
             run.sentLocally(2);
             serve(to, body, out);
         } else if (to.equals(WireNames.STARTER)) {

@@ -1,6 +1,8 @@
 package dev.anachron.program;
 
 import dev.anachron.base.Command;
+import dev.anachron.guest.Guest;
+import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.guest.Sandbox;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
@@ -13,13 +15,17 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.StepRule;
 import dev.anachron.spi.StepRules;
 import dev.anachron.trace.LogLine;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes that are processes of the user's program, which uses Maelstrom's protocol on its standard
@@ -39,7 +45,9 @@ public final class ProgramProtocol implements Protocol {
     static final String PRIVATE_FOLDERS = "private-folders";
     static final String DISK_LIMIT = "disk-limit";
     static final String REDIRECTS = "redirects";
-    private static final String RULES = "rules";
+    static final String RULES = "rules";
+    static final String SERVICES = "services";
+    public static final String COMPLETE_FACTS = "complete-facts";
 
     /** The number of runs after which the working directory is no longer watched. */
     private static final int WATCHED_RUNS = 3;
@@ -55,7 +63,9 @@ public final class ProgramProtocol implements Protocol {
 
     private final Program program;
     private final Sandbox.@Nullable Opened sandboxed;
-    private final Duration patience;
+    private final Patience patience;
+    private final @Nullable SteppedProgram stepped;
+    private volatile boolean hasNoTimers;
     private final ForkServers forkServers;
     private final AtomicLong runsInDirectory = new AtomicLong();
     private volatile long readyNanos;
@@ -71,7 +81,10 @@ public final class ProgramProtocol implements Protocol {
     ProgramProtocol(Program program, Duration patience) {
         this.program = program.built(remarks::add);
         this.sandboxed = this.program.sandboxed();
-        this.patience = patience;
+        this.patience = new Patience(patience);
+        this.stepped = sandboxed == null && program.isStepped()
+                ? new SteppedProgram(this.program, this.patience)
+                : null;
         this.forkServers = new ForkServers(this.program);
     }
 
@@ -79,7 +92,8 @@ public final class ProgramProtocol implements Protocol {
     public ProgramProtocol(Path file, Sandbox.Opened opened) {
         this.program = new Program(file, List.of());
         this.sandboxed = opened;
-        this.patience = PATIENCE;
+        this.patience = new Patience(PATIENCE);
+        this.stepped = null;
         this.forkServers = new ForkServers(program);
     }
 
@@ -145,13 +159,18 @@ public final class ProgramProtocol implements Protocol {
                         "none",
                         List.of("none", "raft", "paxos"),
                         "The rules of single steps that the program's facts must keep."),
+                Setting.flag(SERVICES, "true", "Whether nodes may use Maelstrom's services."),
+                Setting.flag(
+                        COMPLETE_FACTS,
+                        "false",
+                        "Whether a node fails if it acknowledges a change that its facts do not show as committed."),
                 Setting.duration(
                         "longest-timeout",
                         "",
                         "The program's longest time-out, to which a hunt fits its faults."));
     }
 
-    static boolean isOn(String flag, Settings settings) {
+    public static boolean isOn(String flag, Settings settings) {
         return settings.has(flag) && settings.flag(flag);
     }
 
@@ -250,6 +269,9 @@ public final class ProgramProtocol implements Protocol {
     /** Ends the interpreters that wait for a further run. */
     public void end() {
         forkServers.end();
+        if (stepped != null) {
+            stepped.end();
+        }
     }
 
     Program program() {
@@ -261,7 +283,7 @@ public final class ProgramProtocol implements Protocol {
         return sandboxed;
     }
 
-    Duration patience() {
+    Patience patience() {
         return patience;
     }
 
@@ -273,5 +295,49 @@ public final class ProgramProtocol implements Protocol {
     @Override
     public Node create(NodeContext context) {
         throw new IllegalStateException("a program runs in a simulation only");
+    }
+
+    /** Null unless the program works in steps. */
+    @Nullable
+    SteppedProgram stepped() {
+        return stepped;
+    }
+
+    /** What keeps its runs from being repeatable on this machine, with the remedy. */
+    public Optional<String> lackOfVirtualTime() {
+        return sandboxed != null || stepped != null
+                ? Optional.empty()
+                : ProcessStarter.lackOfVirtualTime(program);
+    }
+
+    /** What keeps this machine from starting it at all. */
+    public Optional<String> missingInterpreter() {
+        List<String> python = program.asPython();
+        if (!python.isEmpty()) {
+            return Interpreters.isPython(python.get(0))
+                    ? Optional.empty()
+                    : Optional.of(
+                            "Python 3 cannot be started as python3, py or python; install it, or add it to the PATH");
+        }
+        return program.command().stream()
+                .limit(1)
+                .filter(name -> !new File(name).isAbsolute()
+                        && Interpreters.onPath(name).isEmpty()
+                        && Interpreters.onPath(name + ".exe").isEmpty())
+                .map(name -> "'" + name + "' cannot be started; install it, or add it to the PATH")
+                .findFirst();
+    }
+
+    /** Where waits cannot be seen, each step takes so long that a program's timers would outrun the simulation for ever. */
+    void refuseUnseenTimers(Guest started) {
+        if (!hasNoTimers
+                && !Threads.canBeSeen()
+                && started instanceof RunningProgram process
+                && process.actsByItself()) {
+            throw new MisbehavedProgramException(
+                    "the program has timers of its own, which cannot be simulated without Linux's /proc; "
+                            + ProcessStarter.REMEDY);
+        }
+        hasNoTimers = true;
     }
 }

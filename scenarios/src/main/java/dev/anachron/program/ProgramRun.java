@@ -9,6 +9,9 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.LogLine;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -21,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of one run with the data that they share: the services, and the requests of
@@ -42,7 +44,7 @@ final class ProgramRun implements Protocol {
         });
     }
 
-    private final ProgramProtocol protocol;
+    final ProgramProtocol protocol;
     private final Map<NodeId, Guest> running = new ConcurrentHashMap<>();
     private final Map<String, Request> asked = new HashMap<>();
     private final Deque<LogLine> lastLines = new ArrayDeque<>();
@@ -53,6 +55,7 @@ final class ProgramRun implements Protocol {
     final Services services = new Services();
     final WireNames names = new WireNames();
     final NotedLogs logs = new NotedLogs();
+    final MessageEvidence evidence = new MessageEvidence();
 
     /** Whether the program is known to get no virtual time. */
     boolean lacksClock;
@@ -95,7 +98,7 @@ final class ProgramRun implements Protocol {
                 : sandboxed.start(
                         context.self().name(),
                         context.random().nextLong(),
-                        protocol.patience().toNanos());
+                        protocol.patience().left().toNanos());
         running.put(context.self(), fresh);
         return fresh;
     }
@@ -221,5 +224,9 @@ final class ProgramRun implements Protocol {
             processes = null;
         }
         ALL.remove(this);
+    }
+
+    static boolean javaEnds() {
+        return javaEnds;
     }
 }

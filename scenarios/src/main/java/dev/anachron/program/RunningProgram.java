@@ -2,19 +2,20 @@ package dev.anachron.program;
 
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /** The process of one node. */
 final class RunningProgram implements Guest {
@@ -57,7 +58,7 @@ final class RunningProgram implements Guest {
     private final OutputStream input;
     private final InputStream output;
     private final StandardError errors;
-    private final Duration patience;
+    private final Patience patience;
     private final @Nullable Threads threads;
     private final @Nullable VirtualClock clock;
     private final @Nullable Mailbox mailbox;
@@ -76,7 +77,7 @@ final class RunningProgram implements Guest {
      * @param clock its virtual clock; null if it has to use that of the machine
      */
     RunningProgram(
-            Process process, ProcessSetup setup, Duration patience, @Nullable VirtualClock clock)
+            Process process, ProcessSetup setup, Patience patience, @Nullable VirtualClock clock)
             throws IOException {
         this.clock = clock;
         this.mailbox = clock == null ? null : clock.mailbox();
@@ -156,12 +157,12 @@ final class RunningProgram implements Guest {
                 }
                 return last;
             }
-            if (System.nanoTime() - since > patience.toNanos()) {
+            if (System.nanoTime() - since > patience.left().toNanos()) {
                 if (unread.length() > SLOW_FLOOD_BYTES) {
                     throw floods(SLOW_FLOOD_BYTES);
                 }
-                throw new MisbehavedProgramException("the program hangs: it still works after "
-                        + patience.toSeconds() + " s" + errors.lastWords());
+                throw new MisbehavedProgramException(
+                        "the program " + patience.exhausted() + errors.lastWords());
             }
             if (++looks > LOOKS_WITHOUT_PAUSE) {
                 if (errors.fileBytes() > ERRORS_AT_MOST) {
@@ -176,7 +177,7 @@ final class RunningProgram implements Guest {
 
     /** Waits for the first line after its start, which takes longer; false if the program first waits for virtual time. */
     private boolean speaks() {
-        long longest = patience.toNanos() * STARTS_SLOWER;
+        long longest = patience.left().toNanos() * STARTS_SLOWER;
         long since = System.nanoTime();
         long workedAt = since;
         long lookedAt = since;
@@ -201,7 +202,7 @@ final class RunningProgram implements Guest {
                 return false;
             }
             if (now - since > longest
-                    || now - workedAt > (keepsTime() ? patience.toNanos() : SILENT_NANOS)) {
+                    || now - workedAt > (keepsTime() ? patience.left().toNanos() : SILENT_NANOS)) {
                 throw new MisbehavedProgramException("the program has not answered 'init', and "
                         + (now - since > longest ? "still works" : "waits for more")
                         + "; does it flush its output?" + errors.lastWords());
@@ -274,12 +275,12 @@ final class RunningProgram implements Guest {
     /** The error for a closed input or output, usually because the program has ended. */
     private MisbehavedProgramException ended() {
         if (deaf) {
-            return new MisbehavedProgramException(
-                    "the program does not read its input: after " + patience.toSeconds()
-                            + " s there was still no room for more" + errors.lastWords());
+            return new MisbehavedProgramException("the program does not read its input: after "
+                    + patience.left().toSeconds() + " s there was still no room for more"
+                    + errors.lastWords());
         }
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(patience.left().toMillis(), TimeUnit.MILLISECONDS)) {
                 return new MisbehavedProgramException(
                         "the program has closed its standard input or output" + errors.lastWords());
             }
@@ -294,7 +295,7 @@ final class RunningProgram implements Guest {
     /** Ends a program that leaves its input unread, since telling it more would wait without end. */
     private void letGoOfDeaf() {
         long since = tellsSince;
-        if (since != 0 && System.nanoTime() - since > patience.toNanos()) {
+        if (since != 0 && System.nanoTime() - since > patience.left().toNanos()) {
             deaf = true;
             kill();
         }
@@ -333,6 +334,16 @@ final class RunningProgram implements Guest {
             }
         } catch (IOException e) {
             // The process has already ended.
+        }
+    }
+
+    /** Whether it writes or ends within a second without any input, so that it has timers. */
+    boolean actsByItself() {
+        try {
+            return process.waitFor(1, TimeUnit.SECONDS) || readMore() > 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.program;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -7,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the standard error of a process. It goes to a file, so that the process never waits for a reader. */
 final class StandardError implements AutoCloseable {
@@ -25,7 +26,7 @@ final class StandardError implements AutoCloseable {
     private long position;
 
     StandardError(Path file, @Nullable Mailbox mailbox) throws IOException {
-        this.file = new RandomAccessFile(file.toFile(), "rw");
+        this.file = new RandomAccessFile(file.toFile(), "r");
         this.mailbox = mailbox;
     }
 
@@ -95,5 +96,10 @@ final class StandardError implements AutoCloseable {
     @Override
     public void close() throws IOException {
         file.close();
+    }
+
+    void forget() {
+        last.clear();
+        unread.keepLast(0);
     }
 }

@@ -2,17 +2,20 @@ package dev.anachron.program;
 
 import dev.anachron.guest.Guest;
 import dev.anachron.text.Resources;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The clock of one program: a page of memory that a small library inside the program reads
@@ -76,7 +79,7 @@ final class VirtualClock {
             boolean good = compiler.waitFor(COMPILE_SECONDS, TimeUnit.SECONDS)
                     && compiler.exitValue() == 0;
             compiler.destroyForcibly();
-            return good ? library : null;
+            return good && loads(library) ? library : null;
         } catch (IOException e) {
             return null; // there is no C compiler
         } catch (InterruptedException e) {
@@ -158,5 +161,13 @@ final class VirtualClock {
         for (RandomAccessFile bell : bells.values()) {
             bell.close();
         }
+    }
+
+    /** The loader complains about a folder that is mounted noexec, and about another C library than glibc. */
+    private static boolean loads(Path library) throws IOException {
+        ProcessBuilder trial = new ProcessBuilder("/bin/sh", "-c", ":").redirectErrorStream(true);
+        preload(trial.environment(), library);
+        return !new String(trial.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .contains(library.toString());
     }
 }

@@ -12,11 +12,30 @@ EARLY = """base64 bisect collections contextlib copy dataclasses enum functools 
 queue re select selectors socket struct subprocess threading traceback typing""".split()
 
 
+def replace_urandom(random):
+    """A Python that was built without getrandom reads /dev/urandom, which is not simulated."""
+    draw, seed = ctypes.CDLL(None).getrandom, random.Random.seed
+
+    def urandom(size):
+        buffer = ctypes.create_string_buffer(size)
+        draw(buffer, ctypes.c_size_t(size), 0)
+        return buffer.raw
+
+    def seed_anew(self, a=None, version=2):
+        seed(self, int.from_bytes(urandom(624 * 4), "little") if a is None else a, version)
+
+    os.urandom = random._urandom = urandom
+    random.Random.seed = seed_anew
+    random.seed = random._inst.seed
+
+
 class LateSeed:
     """Loads `random` early, but draws its seed when the program imports it, as in an interpreter of its own."""
 
     def __init__(self):
         self.module = __import__("random")
+        if not hasattr(os, "getrandom"):
+            replace_urandom(self.module)
 
     def find_spec(self, name, path, target=None):
         return type(self.module.__spec__)(name, self) if name == "random" else None
@@ -84,6 +103,7 @@ def run(code, request):
     rename(os.fsencode(request["environment"]["ANACHRON_NODE"]))
     os.environ.update(request["environment"])
     attach()
+    sys.stderr.reconfigure(line_buffering=True)  # as it is since Python 3.9
     main = sys.modules["__main__"] = type(sys)("__main__")
     main.__file__ = sys.argv[0]
     try:

@@ -84,7 +84,7 @@ class TakeOverTest {
             assertThat(progress(opened)).isEqualTo("reached");
             opened.isAccessible();
             choose(opened, "c2.guarantee=read-your-writes");
-            assertThat(page.locator(".walkthrough .term").textContent())
+            assertThat(page.locator(".walkthrough .concept").textContent())
                     .isEqualTo("Your setting stops your attack. Watch this one.");
             while (page.locator(".walkthrough .ways").count() == 0) {
                 page.locator(".walkthrough .next").click();

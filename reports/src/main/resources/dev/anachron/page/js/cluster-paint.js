@@ -67,7 +67,7 @@
    */
   function line(kind, text, letters, width) {
     const fitted = Math.max(LEAST_LETTERS, Math.min(letters, Math.floor(width / widthOf(text, 1))));
-    return text === '' || letters === 0 ? null : sketch('span', { class: kind, style: `font-size:${fitted}px` }, text);
+    return text === '' || letters === 0 ? null : sketch('span', { class: kind, 'data-long': widthOf(text, fitted) > width + 10, style: `font-size:${fitted}px` }, text);
   }
 
   /**

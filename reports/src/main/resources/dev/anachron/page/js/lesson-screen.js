@@ -77,7 +77,7 @@
       }
       const right = ask && choices[this.chosen.get(this.number)] === answer;
       return [ask ? sketch('h2', { class: right ? 'good' : 'bad' }, right ? `✓ ${answer}, as you said.` : `✕ The right answer is ‘${answer}’.`) : null,
-        term ? sketch('h2', { class: 'term' }, term) : null, sketch('p', {}, say)];
+        term ? sketch('h2', { class: 'concept' }, term) : null, sketch('p', {}, say)];
     }
 
     /** @return {!Array<?Sketch>} */

@@ -52,7 +52,7 @@ public final class RunCommand extends Subcommand {
     private static final String NO_FACTS =
             "Note: the nodes noted no facts, so only what clients saw was judged. Invariants, elections"
                     + " and\nlosses that no read shows need facts: see 'Facts' in the"
-                    + " guide 'Bring your own node'.";
+                    + " guides 'Programs as nodes' and 'Bring your own node'.";
 
     @Mixin
     ScenarioArguments arguments;

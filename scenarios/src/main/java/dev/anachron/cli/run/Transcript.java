@@ -400,7 +400,13 @@ public final class Transcript {
         if (all == 0) {
             return "Nothing was expected.";
         }
-        String count = met + " of " + all + " expectations met";
+        long untested = report.variants().stream()
+                .mapToLong(judged -> judged.expectations().stream()
+                        .filter(one -> one.met() && judged.idle(one))
+                        .count())
+                .sum();
+        String count = (met - untested) + " of " + all + " expectations met"
+                + (untested == 0 ? "" : ", " + untested + " untested");
         return switch (Judgement.outcome(report)) {
             case MET -> terminal.good(count) + ".";
             case NOT_MET -> terminal.bad(count) + ".";

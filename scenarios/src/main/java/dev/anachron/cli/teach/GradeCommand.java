@@ -1,5 +1,6 @@
 package dev.anachron.cli.teach;
 
+import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
@@ -7,22 +8,28 @@ import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.store.TraceStores;
 import dev.anachron.teach.grade.Grade;
 import dev.anachron.teach.grade.GradeFiles;
 import dev.anachron.teach.grade.Grading;
 import dev.anachron.text.UnreadableFileException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** {@code anachron grade}: awards points to a student's protocol. */
 @Command(
@@ -37,10 +44,26 @@ public final class GradeCommand extends Subcommand {
     @Option(
             names = "--student",
             paramLabel = "ID",
-            required = true,
             description = "The student's name. It determines the seeds, together with the lab's"
                     + " secret.")
+    @Nullable
     String student;
+
+    @Option(
+            names = "--task",
+            paramLabel = "TITLE",
+            description = "Grade only the tasks whose titles begin like this, such as 2a or 2.")
+    List<String> tasks = new ArrayList<>();
+
+    @Option(
+            names = "--submissions",
+            paramLabel = "DIR",
+            description = "Grade each file or folder in DIR under its name, and write grades.csv.")
+    @Nullable
+    Path submissions;
+
+    private static final Path USUAL = Path.of("out", "grade");
+    private final List<Grade.Mark> marks = new ArrayList<>();
 
     @Option(
             names = "--out",
@@ -52,13 +75,18 @@ public final class GradeCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        Lab lab = LabReader.read(file);
+        Lab lab = selected(LabReader.read(file));
+        if (submissions != null) {
+            return gradeAll(lab, submissions);
+        } else if (student == null) {
+            throw usage("expected --student ID, or --submissions DIR");
+        }
         if (out != null) {
             files().check();
         }
         line(lab.name() + " · " + student);
         try (TraceStores stores = TraceStores.temporary()) {
-            Grade grade = Grading.of(lab, student, stores, this::print);
+            Grade grade = Grading.of(lab, student, stores, mark -> keep(lab, mark));
             print(lab, grade);
             write(lab, grade);
             return grade.points() == lab.points() ? Exit.OK : Exit.NOT_MET;
@@ -67,6 +95,9 @@ public final class GradeCommand extends Subcommand {
 
     /** Writes the files for code that cannot be loaded, since a grading service needs them for each submission. */
     public void giveNoPoints(String why) {
+        if (student == null) {
+            return;
+        }
         try {
             Lab lab = LabReader.read(file);
             files().write(lab, Grade.unusable(lab, why));
@@ -76,15 +107,74 @@ public final class GradeCommand extends Subcommand {
     }
 
     private GradeFiles files() {
-        return new GradeFiles(
-                out != null
-                        ? out
-                        : Path.of(
-                                "out",
-                                "grade",
-                                URLEncoder.encode(student, StandardCharsets.UTF_8)
-                                        .replace("*", "%2A")
-                                        .replaceFirst("^\\.", "%2E")));
+        return out != null ? new GradeFiles(out) : GradeFiles.of(USUAL, String.valueOf(student));
+    }
+
+    private Lab selected(Lab lab) {
+        List<String> titles = lab.tasks().stream().map(Lab.Task::title).toList();
+        for (String wanted : tasks) {
+            if (titles.stream().noneMatch(title -> title.startsWith(wanted))) {
+                throw usage("no task begins with '" + wanted + "'; expected one of: "
+                        + String.join("; ", titles));
+            }
+        }
+        return new Lab(
+                lab.name(),
+                lab.secret(),
+                lab.tasks().stream()
+                        .filter(task -> tasks.isEmpty()
+                                || tasks.stream().anyMatch(task.title()::startsWith))
+                        .toList());
+    }
+
+    private int gradeAll(Lab lab, Path folder) throws Exception {
+        if (student != null || !OwnProtocols.inUse().isEmpty()) {
+            throw usage(
+                    "--submissions takes the names and the code from its folder; leave out --student and --with");
+        }
+        List<Path> all = Stream.ofNullable(folder.toFile().listFiles())
+                .flatMap(Stream::of)
+                .filter(one -> !one.getName().matches("\\..*|__MACOSX"))
+                .map(File::toPath)
+                .sorted()
+                .toList();
+        if (all.isEmpty()) {
+            throw usage("--submissions " + folder
+                    + ": expected a folder with a file or folder for each student");
+        }
+        Set<String> names = new HashSet<>();
+        for (Path one : all) {
+            if (!names.add(ClassGrading.student(one))) {
+                throw usage(folder + " has two submissions of '" + ClassGrading.student(one)
+                        + "'; expected one");
+            }
+        }
+        ClassGrading grading = new ClassGrading(
+                lab,
+                Stream.concat(
+                                Stream.of(file.toString()),
+                                tasks.stream().map(task -> "--task=" + task))
+                        .toList(),
+                out == null ? USUAL : out,
+                text -> {
+                    indented(text);
+                    terminal().out().flush();
+                });
+        line(lab.name() + " · " + Counts.of(all.size(), "submission"));
+        terminal().out().flush();
+        boolean whole = grading.grade(all);
+        line("Table: " + grading.table());
+        return whole ? Exit.OK : Exit.USAGE;
+    }
+
+    private void keep(Lab lab, Grade.Mark mark) {
+        marks.add(mark);
+        try {
+            files().writePoints(lab, Grade.soFar(lab, marks));
+        } catch (CannotWriteException e) {
+            // The last write reports it.
+        }
+        print(mark);
     }
 
     private void write(Lab lab, Grade grade) throws CannotWriteException {
@@ -92,7 +182,9 @@ public final class GradeCommand extends Subcommand {
             files().write(lab, grade);
             line("");
             line("Files: " + files().folder());
-            if (grade.hint().run() != null) {
+            if (!grade.hint().yaml().isEmpty()) {
+                line("Scenario: " + files().scenario());
+            } else if (grade.hint().run() != null) {
                 line("Page: " + files().failure().resolve("report.html"));
             }
         } catch (CannotWriteException | SimulationException e) {
@@ -122,7 +214,7 @@ public final class GradeCommand extends Subcommand {
         if (!grade.repeats()) {
             line("");
             line("These points depend on chance: the same run was another one the second"
-                    + " time.\nUse the random numbers and the clock of the context;"
+                    + " time.\nUse only the starter's random numbers and clock, and no threads;"
                     + " 'anachron verify' shows the first difference.");
         }
         if (!grade.hint().lines().isEmpty()) {

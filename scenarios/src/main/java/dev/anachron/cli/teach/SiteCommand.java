@@ -127,6 +127,9 @@ public final class SiteCommand extends Subcommand {
                 scripts(course));
         try (SiteFolder folder = SiteFolder.begin(out)) {
             Site site = new Site(folder, ResultFolder.nearest(out), Version.text(), map, address);
+            if (courseOnly && address.isEmpty()) {
+                site.omitPreviews();
+            }
             List<Site.Written> pages = write(site, parts, practices);
             for (ChallengePage page : map.challenges()) {
                 site.writing(page.part(Version.text()), page.file()).call();

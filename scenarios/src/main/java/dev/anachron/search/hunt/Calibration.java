@@ -9,6 +9,7 @@ import dev.anachron.engine.SimulationException;
 import dev.anachron.fault.Cue;
 import dev.anachron.history.Operation;
 import dev.anachron.report.DescriptionParts;
+import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;

@@ -5,6 +5,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Setup;
 import dev.anachron.workload.counter.CounterWorkload;
 import dev.anachron.workload.register.RegisterWorkload;

@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.Draft;
 import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.search.parallel.Tasks;
 
 import java.util.List;
@@ -64,8 +65,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
         RoundRunner runner = running.get(round.index());
         return runner == null
                 ? new Round.Result(new HuntStatistics(), List.of())
-                : runner.hung("virtual time has stood still for " + Watchdog.PATIENCE_SECONDS
-                        + " s of real time; does a handler loop for ever?");
+                : runner.hung(Watchdog.STOOD_STILL);
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.report.Limits;
+import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.Cluster;
@@ -34,6 +35,9 @@ import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Storm;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,7 +48,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The scenario that is hunted in, without its faults, and what a calm run of it has shown. It is immutable. */
 final class Subject {

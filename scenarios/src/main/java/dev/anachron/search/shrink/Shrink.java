@@ -17,6 +17,7 @@ import dev.anachron.scenario.Setup;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,11 +73,23 @@ public final class Shrink {
     /** Shrinks the scenario of a variant that broke a promise. */
     public static Shrunk of(
             Loaded loaded, Judged judged, Finding finding, Budget budget, Watcher watcher) {
+        return of(loaded, judged, finding, budget, watcher, setup -> true);
+    }
+
+    /** The same among the set-ups that are allowed. */
+    public static Shrunk of(
+            Loaded loaded,
+            Judged judged,
+            Finding finding,
+            Budget budget,
+            Watcher watcher,
+            Predicate<Setup> allowed) {
         Counterfactual same = Counterfactual.of(finding, judged).ofTheSameKind(judged);
         return of(
                 first(loaded, judged.variant(), finding.checker()),
                 judged.variant().setup(),
-                (setup, seed) -> same.from(seed).of(setup) == Counterfactual.Answer.BROKEN,
+                (setup, seed) -> allowed.test(setup)
+                        && same.from(seed).of(setup) == Counterfactual.Answer.BROKEN,
                 budget,
                 watcher);
     }

@@ -57,6 +57,7 @@ public final class Site {
     private final String version;
     private final SiteMap map;
     private final String address;
+    private boolean previews = true;
     private final List<SiteView.Experiment> experiments = new ArrayList<>();
     private final Map<String, Figure> curves = new HashMap<>();
 
@@ -86,6 +87,11 @@ public final class Site {
     /** A page that was written. */
     public record Written(SiteView.Entry entry, Judgement.Outcome outcome) {}
 
+    /** Writes no pictures for the previews of shared links. */
+    public void omitPreviews() {
+        previews = false;
+    }
+
     /** The number of pages to make in parallel on this machine. */
     public static int pagesAtOnce() {
         return Math.min(PAGES_AT_MOST, Runtime.getRuntime().availableProcessors());
@@ -109,7 +115,7 @@ public final class Site {
                         new ReportPage.Place(map.catalogue(), address, file, map.links(file));
                 folder.add(file, Content.of(ReportPage.html(page, part.request(), place, false)));
                 // Exercises share the picture of their scenario.
-                if (file.equals(entry.file()) && Pictures.canPaint()) {
+                if (previews && file.equals(entry.file()) && Pictures.canPaint()) {
                     folder.add(
                             page.imprint().scenario() + ".png",
                             Content.of(Png.render(

@@ -2,8 +2,11 @@ package dev.anachron.teach.grade;
 
 import dev.anachron.load.course.Lab;
 import dev.anachron.search.shrink.Specimen;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a student's protocol.
@@ -16,6 +19,22 @@ import org.jspecify.annotations.Nullable;
 public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
     public Grade {
         marks = List.copyOf(marks);
+    }
+
+    /** The points so far, which stand if the grading is stopped. */
+    public static Grade soFar(Lab lab, List<Mark> marks) {
+        return new Grade(
+                Stream.concat(
+                                marks.stream(),
+                                lab.tasks().stream()
+                                        .skip(marks.size())
+                                        .map(
+                                                task -> new Mark(
+                                                        task,
+                                                        "The grading was stopped before this task had ended.")))
+                        .toList(),
+                Hint.NONE,
+                true);
     }
 
     /** No points, for code that cannot be run. */
@@ -48,8 +67,13 @@ public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
      * A failure for the student.
      *
      * @param run the run that the lines tell; null if there is none
+     * @param yaml the scenario of a failure that is not told; otherwise empty
      */
-    public record Hint(List<String> lines, @Nullable Specimen run) {
+    public record Hint(List<String> lines, @Nullable Specimen run, String yaml) {
+        Hint(List<String> lines, @Nullable Specimen run) {
+            this(lines, run, "");
+        }
+
         /** The name of the run's scenario. */
         public static final String SCENARIO = "first-failure";
 

@@ -12,6 +12,8 @@ import dev.anachron.result.WholeFile;
 import dev.anachron.run.Shell;
 import dev.anachron.search.shrink.Specimen;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +31,24 @@ public record GradeFiles(Path folder) {
         ResultFolder.check(failure(), Grade.Hint.SCENARIO);
     }
 
-    public void write(Lab lab, Grade grade) throws CannotWriteException {
+    public void writePoints(Lab lab, Grade grade) throws CannotWriteException {
         WholeFile.at(folder.resolve("results.json"))
                 .write(Content.of(gradescope(grade).pretty()));
         WholeFile.at(folder.resolve("junit.xml")).write(junit(lab, grade));
+    }
+
+    /** The file of a failure that has no result. */
+    public Path scenario() {
+        return folder.resolve(Grade.Hint.SCENARIO + ".yaml");
+    }
+
+    public void write(Lab lab, Grade grade) throws CannotWriteException {
+        writePoints(lab, grade);
+        if (grade.hint().yaml().isEmpty()) {
+            scenario().toFile().delete();
+        } else {
+            WholeFile.at(scenario()).write(Content.of(grade.hint().yaml()));
+        }
         Specimen run = grade.hint().run();
         if (run != null) {
             run.write(failure(), Rendering.PAGE, Shell.found(failure()));
@@ -45,7 +61,12 @@ public record GradeFiles(Path folder) {
     private static JsonObject gradescope(Grade grade) {
         JsonObject results = new JsonObject()
                 .put("score", grade.points())
-                .put("output", String.join("\n", grade.hint().lines()))
+                .put(
+                        "output",
+                        (grade.repeats()
+                                        ? ""
+                                        : "These points depend on chance: a run did not repeat.\n")
+                                + String.join("\n", grade.hint().lines()))
                 .put("output_format", "text")
                 .put("test_output_format", "text");
         JsonArray tests = results.putArray("tests");
@@ -77,5 +98,12 @@ public record GradeFiles(Path folder) {
             }
         }
         return JUnitXml.of(lab.name(), List.of(new JUnitXml.Suite(lab.name(), "lab", tests)));
+    }
+
+    /** The folder of one student among others. */
+    public static GradeFiles of(Path all, String student) {
+        return new GradeFiles(all.resolve(URLEncoder.encode(student, StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replaceFirst("^\\.", "%2E")));
     }
 }

@@ -8,30 +8,36 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.course.Lab;
 import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.program.ProgramProtocol;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
-import dev.anachron.run.Judgement;
-import dev.anachron.run.Simulated;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
 import dev.anachron.search.parallel.ThisMachine;
+import dev.anachron.spi.Settings;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the scenarios of a lab with the seeds of one student. The result does not depend on the
@@ -41,10 +47,15 @@ public final class Grading {
     /** More than any task needs. */
     private static final RunLimits LIMITS = RunLimits.ofEvents(5_000_000);
 
+    /** The real time for shrinking and telling the first failure. No point depends on it. */
+    private static final int HINT_SECONDS = 25;
+
     private final Lab lab;
     private final String student;
     private final StudentsPart part = new StudentsPart(OwnProtocols.namesInUse());
     private boolean repeats = true;
+    private boolean hasFailed;
+    private final Set<String> repeated = new HashSet<>();
 
     private Grading(Lab lab, String student) {
         this.lab = lab;
@@ -69,7 +80,7 @@ public final class Grading {
                     task, ScenarioLoader.load(task.scenario(), Overrides.NONE).scenario());
         }
         List<Grade.Mark> marks = new ArrayList<>();
-        Grade.Hint hint = Grade.Hint.NONE;
+        TaskFailure first = null;
         for (Lab.Task task : lab.tasks()) {
             try (TraceStores stores = TraceStores.temporary()) {
                 TaskFailure failure = firstFailure(task, stores);
@@ -77,12 +88,10 @@ public final class Grading {
                 Grade.Mark mark = new Grade.Mark(task, failure == null ? "" : failure.cause());
                 marks.add(mark);
                 marked.accept(mark);
-                if (failure != null && hint.lines().isEmpty()) {
-                    hint = hint(failure, kept);
-                }
+                first = first == null ? failure : first;
             }
         }
-        return new Grade(marks, hint, repeats);
+        return new Grade(marks, first == null ? Grade.Hint.NONE : hint(first, kept), repeats);
     }
 
     private @Nullable TaskFailure firstFailure(Lab.Task task, TraceStores stores)
@@ -96,10 +105,12 @@ public final class Grading {
                     ScenarioLoader.load(task.scenario(), new Overrides(List.of(), seed, List.of()));
             try {
                 List<Judged> runs = runs(loaded, stores);
-                repeats &= i > 0 || hashes(runs).equals(hashes(runs(loaded, stores)));
+
                 for (Judged judged : runs) {
-                    if (!passes(judged)) {
-                        return new TaskFailure.Unmet(loaded, inFull(judged));
+                    if (!passes(judged) || breaksRule(judged)) {
+                        repeats &= hasFailed || hashes(runs).equals(hashes(runs(loaded, stores)));
+                        hasFailed = true;
+                        return new TaskFailure.Unmet(new FailureCause(judged), loaded);
                     }
                     if (part.isGraded(judged.variant())) {
                         vacuity.merge(
@@ -108,6 +119,8 @@ public final class Grading {
                                 (before, now) -> now.isEmpty() ? now : before);
                     }
                 }
+                repeats &= !repeated.add(task.scenario().name())
+                        || hashes(runs).equals(hashes(runs(loaded, stores)));
                 if (!part.workedIn(runs)) {
                     return new TaskFailure.Plain(
                             "Your nodes served no operation, so the run shows nothing about them.");
@@ -144,8 +157,9 @@ public final class Grading {
 
     private static Judged run(Loaded loaded, Variant variant, TraceStores stores) {
         // Only the student's handlers are timed, since checkers have budgets of their own.
-        Recording watched = (setup, from, overseer) ->
-                Watchdog.of(() -> Recording.whole(stores).simulate(setup, from, overseer));
+        Recording watched = (setup, from, overseer) -> Watchdog.over(alive ->
+                        Recording.whole(stores).simulate(setup, from, overseer.andThen(alive)))
+                .orElseThrow(() -> new NoEndException(Watchdog.STOOD_STILL));
         RunResult result = new BoundedRun(
                         variant.setup(),
                         loaded.scenario().seed(),
@@ -168,11 +182,6 @@ public final class Grading {
         }
         throw new NoEndException(
                 "the protocol has not come to an end after " + LIMITS.events() + " events");
-    }
-
-    private static Judged inFull(Judged judged) {
-        return Judgement.check(List.of(new Simulated(judged.variant(), judged.run())))
-                .get(0);
     }
 
     private static List<String> hashes(List<Judged> runs) {
@@ -230,12 +239,24 @@ public final class Grading {
     }
 
     /** Code that does not repeat its runs may fail in another way meanwhile, which must not end the grading. */
-    private static Grade.Hint hint(TaskFailure failure, TraceStores stores)
-            throws InvalidScenarioException {
-        try {
-            return failure.hint(stores);
-        } catch (SimulationException e) {
-            return new TaskFailure.Plain(failure.cause()).hint(stores);
-        }
+    private static Grade.Hint hint(TaskFailure failure, TraceStores stores) {
+        return Watchdog.over(HINT_SECONDS, unused -> {
+                    try {
+                        return failure.hint(stores);
+                    } catch (SimulationException
+                            | InvalidScenarioException
+                            | NoSuchElementException e) {
+                        return failure.untold("The failure did not repeat.");
+                    }
+                })
+                .orElseGet(() -> failure.untold(
+                        "Its story was given up after " + HINT_SECONDS + " s of real time."));
+    }
+
+    /** A program that claims complete facts answers for all rules of steps, also those that the run need not test. */
+    private static boolean breaksRule(Judged judged) {
+        Settings settings = judged.variant().setup().cluster().settings();
+        return ProgramProtocol.isOn(ProgramProtocol.COMPLETE_FACTS, settings)
+                && !judged.run().trace().aftermath().steps().broken().isEmpty();
     }
 }

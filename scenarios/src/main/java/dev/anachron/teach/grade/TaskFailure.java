@@ -1,16 +1,11 @@
 package dev.anachron.teach.grade;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checkers;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
-import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Judged.Met;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
@@ -22,21 +17,35 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.Storm;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Why a task gave no points. */
 sealed interface TaskFailure {
     /** The number of smaller scenarios that are tried for a hint. */
-    int SMALLER = 300;
+    int SMALLER = 50;
 
     /** It needs no further run. */
     String cause();
 
     Grade.Hint hint(TraceStores stores) throws InvalidScenarioException;
+
+    /** The scenario that shows it; null for none. */
+    default @Nullable Draft draft() {
+        return null;
+    }
+
+    /** A hint that needs no further run. */
+    default Grade.Hint untold(String why) {
+        Draft draft = draft();
+        return new Grade.Hint(
+                Stream.concat(cause().lines(), Stream.of(why)).toList(),
+                null,
+                draft == null ? "" : named(draft).yaml());
+    }
 
     /** No single run shows it. */
     record Plain(String cause) implements TaskFailure {
@@ -56,68 +65,65 @@ sealed interface TaskFailure {
         }
     }
 
-    /** Promises were broken, or expectations about numbers were not met. */
-    record Unmet(Loaded loaded, Judged judged) implements TaskFailure {
-        /** A storm comes first, then the earliest wrong step, since they cause the other violations. */
-        private Optional<Finding> broken() {
-            return judged.findings().stream()
-                    .filter(finding -> isUnmet(finding)
-                            && finding.verdict().status() == Verdict.Status.INVALID)
-                    .min(Comparator.comparing(
-                                    (Finding finding) -> !finding.checker().equals(Storm.PROMISE))
-                            .thenComparingLong(finding -> Checkers.isOfSteps(finding.checker())
-                                    ? finding.verdict().evidence().stream()
-                                            .mapToLong(Evidence::atNanos)
-                                            .max()
-                                            .orElse(0)
-                                    : SimTime.NEVER));
-        }
+    /**
+     * A promise was broken, or expectations about numbers were not met.
+     *
+     * @param promise empty for none
+     * @param events those of the run
+     */
+    record Unmet(String cause, String promise, Draft draft, long events) implements TaskFailure {
+        /** All smaller scenarios together get about this many. */
+        private static final long EVENTS = 300_000;
 
-        private boolean isUnmet(Finding finding) {
-            return judged.expectations().stream()
-                    .anyMatch(met ->
-                            !met.met() && met.expectation().subject().equals(finding.checker()));
-        }
-
-        @Override
-        public String cause() {
-            return broken().map(TaskFailure::headline)
-                    .orElseGet(() -> judged.expectations().stream()
-                            .filter(met -> !met.met() || judged.idle(met))
-                            .sorted(Comparator.comparing(Met::met))
-                            .map(met -> met.met()
-                                    ? "Nothing put " + met.expectation().subject() + " to the test."
-                                    : "Expected " + met.expectation().text() + ", but it was "
-                                            + met.measured() + ".")
-                            .reduce((one, next) -> one + "\n" + next)
-                            .orElse("The run did not meet its expectations."));
+        Unmet(FailureCause why, Loaded loaded) {
+            this(
+                    why.text(),
+                    why.promise(),
+                    Draft.of(loaded.variantYaml(why.judged().variant().name())),
+                    why.judged().run().events());
         }
 
         @Override
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
-            Finding broken = broken().orElse(null);
-            if (broken == null) {
-                Specimen whole = Specimen.of(
-                        named(Draft.of(loaded.variantYaml(judged.variant().name()))), stores);
+            Specimen whole = Specimen.of(
+                    named(promise.isEmpty() ? draft : draft.withText("expect." + promise, "holds")),
+                    stores);
+            if (promise.isEmpty()) {
                 Stream<String> story = whole.judged().limits().stream()
-                        .filter(this::isUnmet)
                         .limit(1)
                         .flatMap(limit -> steps(whole, limit));
-                return new Grade.Hint(Stream.concat(cause().lines(), story).toList(), whole);
+                return new Grade.Hint(Stream.concat(cause.lines(), story).toList(), whole);
             }
             Shrink.Budget budget = new Shrink.Budget(
-                    tries(broken.checker()),
+                    (int) Math.min(6 * SMALLER, EVENTS / Math.max(1, events)),
                     Long.MAX_VALUE / 2,
-                    jobs(judged.variant().setup()));
-            Draft smallest = Draft.of(Shrink.of(loaded, judged, broken, budget, (runs, found) -> {})
+                    jobs(whole.judged().variant().setup()));
+            Draft smallest = Draft.of(Shrink.of(
+                            whole.loaded(),
+                            whole.judged(),
+                            whole.finding(promise),
+                            budget,
+                            (runs, found) -> {},
+                            setup -> setup.cluster()
+                                    .nodes()
+                                    .equals(whole.judged()
+                                            .variant()
+                                            .setup()
+                                            .cluster()
+                                            .nodes()))
                     .yaml());
-            Specimen told = Specimen.told(named(smallest), broken.checker(), stores);
-            return new Grade.Hint(story(told, told.finding(broken.checker())), told);
+            Specimen told = Specimen.told(named(smallest), promise, stores);
+            return new Grade.Hint(story(told, told.finding(promise)), told);
         }
     }
 
     /** A hunt has found it. */
     record Hunted(Hunt hunt, FailedRun run, int jobs) implements TaskFailure {
+        @Override
+        public Draft draft() {
+            return Draft.of(run.yaml());
+        }
+
         @Override
         public String cause() {
             return "In a hunt, " + run.symptom().title() + ": " + run.symptom().reason();

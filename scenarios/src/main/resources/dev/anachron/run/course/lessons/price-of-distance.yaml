@@ -2,6 +2,7 @@ title: The price of consistency
 scenario:
   name: price-of-distance
   duration: 6s
+  measure: { from: 3500ms }
   base: strong
   cluster: { protocol: raft, nodes: 3, settings: { preferred: 1, election-timeout: 600ms..900ms } }
   network: { latency: 1ms, regions: { us: [n1, n2, ann], eu: [n3, bob] }, between: { us-eu: 40ms } }

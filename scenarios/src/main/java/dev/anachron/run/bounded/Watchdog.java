@@ -1,4 +1,4 @@
-package dev.anachron.search.hunt;
+package dev.anachron.run.bounded;
 
 import dev.anachron.program.DaemonThreads;
 
@@ -12,18 +12,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** Stops waiting for a run before the hunt if a handler never returns. The hunt itself then reports that. */
-final class Watchdog {
-    static final int PATIENCE_SECONDS = 15;
+/** Stops waiting for work that makes no progress, such as a run in which a handler never returns. */
+public final class Watchdog {
+    public static final int PATIENCE_SECONDS = 15;
+    public static final String STOOD_STILL = "virtual time has stood still for " + PATIENCE_SECONDS
+            + " s of real time; does a handler loop for ever?";
 
     private Watchdog() {}
 
     /** The result of a task that calls its argument before each event; empty if it was given up. */
-    static <T> Optional<T> over(Function<LongConsumer, T> task) {
+    public static <T> Optional<T> over(Function<LongConsumer, T> task) {
+        return over(PATIENCE_SECONDS, task);
+    }
+
+    /** The same with another limit of real time. */
+    public static <T> Optional<T> over(int seconds, Function<LongConsumer, T> task) {
         AtomicInteger idleSeconds = new AtomicInteger();
         FutureTask<T> future = new FutureTask<>(() -> task.apply(events -> idleSeconds.lazySet(0)));
-        new DaemonThreads("calm run").newThread(future).start();
-        while (idleSeconds.get() < PATIENCE_SECONDS && !Thread.currentThread().isInterrupted()) {
+        new DaemonThreads("watched").newThread(future).start();
+        while (idleSeconds.get() < seconds && !Thread.currentThread().isInterrupted()) {
             try {
                 return Optional.of(future.get(1, TimeUnit.SECONDS));
             } catch (TimeoutException e) {
@@ -37,6 +44,7 @@ final class Watchdog {
                 throw (RuntimeException) Objects.requireNonNull(e.getCause());
             }
         }
+        future.cancel(true);
         return Optional.empty();
     }
 }

@@ -1,0 +1,7 @@
+#!/usr/bin/env bash
+# Gradescope runs this once, as root, when it builds the image.
+set -euo pipefail
+source=$(dirname "$0")
+apt-get update
+apt-get install -y --no-install-recommends openjdk-17-jdk-headless python3 unzip
+unzip -qo "$source"/anachron-*.zip -d "$source/installed"

@@ -1,0 +1,118 @@
+package dev.anachron.cli.teach;
+
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.export.Csv;
+import dev.anachron.load.course.Lab;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.JsonTree;
+import dev.anachron.result.ShutdownHook;
+import dev.anachron.result.WholeFile;
+import dev.anachron.teach.grade.GradeFiles;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Grades each submission in a Java of its own, so that none can harm the grading of another.
+ *
+ * @param arguments those of {@code grade} that all submissions share
+ */
+record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> progress) {
+    private static final int MINUTES_AT_MOST = 30;
+
+    Path table() {
+        return out.resolve("grades.csv");
+    }
+
+    /** Writes the table after each submission, and returns whether all got a whole grade. */
+    boolean grade(List<Path> submissions)
+            throws IOException, CannotWriteException, InterruptedException {
+        StringBuilder table = new StringBuilder(Csv.row(Stream.concat(
+                        Stream.of("student", "points", "remark"),
+                        lab.tasks().stream().map(task -> Csv.text(task.title())))
+                .toList()));
+        boolean whole = true;
+        for (Path code : submissions) {
+            String student = student(code);
+            Path folder = Files.createDirectories(GradeFiles.of(out, student).folder());
+            Path file = folder.resolve("results.json");
+            Files.deleteIfExists(file);
+            int exit = run(code, student, folder);
+            JsonNode results = JsonTree.of(Files.exists(file) ? Files.readString(file) : "{}");
+            String remark = !Files.exists(file)
+                    ? "not graded"
+                    : switch (exit) {
+                        case Exit.OK, Exit.NOT_MET -> "";
+                        case Exit.USAGE -> "the code could not be run to the end";
+                        case -1 -> "stopped after " + MINUTES_AT_MOST + " minutes of real time";
+                        default -> "stopped with exit code " + exit;
+                    };
+            whole &= Files.exists(file) && exit >= 0 && exit <= Exit.USAGE;
+            String points = results.path("score").asString("");
+            table.append(Csv.row(Stream.concat(
+                            Stream.of(Csv.text(student), points, remark),
+                            IntStream.range(0, lab.tasks().size())
+                                    .mapToObj(task -> results.path("tests")
+                                            .path(task)
+                                            .path("score")
+                                            .asString("")))
+                    .toList()));
+            WholeFile.at(table()).write(Content.of(table.toString()));
+            progress.accept("[" + (submissions.indexOf(code) + 1) + " of " + submissions.size()
+                    + "] " + student + ": "
+                    + (points.isEmpty() ? "" : points + " of " + lab.points() + " points")
+                    + (remark.isEmpty()
+                            ? ""
+                            : " (" + remark + "; see " + folder.resolve("grade.log") + ")"));
+        }
+        return whole;
+    }
+
+    static String student(Path code) {
+        String name = String.valueOf(code.getFileName());
+        return Files.isDirectory(code) ? name : name.replaceFirst("\\.\\w+$", "");
+    }
+
+    /** The exit code; -1 if it took too long. */
+    private int run(Path code, String student, Path folder)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-Xmx400m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.anachron.cli.Main",
+                "grade",
+                "--with=" + code,
+                "--student=" + student,
+                "--out=" + folder));
+        command.addAll(arguments);
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("grade.log").toFile())
+                .start();
+        Runnable end = () -> {
+            List<ProcessHandle> nodes = process.descendants().toList();
+            process.destroyForcibly();
+            nodes.forEach(ProcessHandle::destroyForcibly);
+        };
+        ShutdownHook hook = ShutdownHook.add(end);
+        try {
+            return process.waitFor(MINUTES_AT_MOST, TimeUnit.MINUTES) ? process.exitValue() : -1;
+        } finally {
+            hook.remove();
+            end.run();
+        }
+    }
+}

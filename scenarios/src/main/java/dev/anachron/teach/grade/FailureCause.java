@@ -1,0 +1,99 @@
+package dev.anachron.teach.grade;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict;
+import dev.anachron.engine.Run;
+import dev.anachron.page.Findings;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Met;
+import dev.anachron.run.Judgement;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.Storm;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says why a run earns no points. */
+record FailureCause(Judged judged) {
+    /** The first wrong step comes first, then a storm, since they cause the other violations. Empty if no promise is broken. */
+    String promise() {
+        return judged.run().trace().aftermath().steps().broken().keySet().stream()
+                .map(StepRule::text)
+                .findFirst()
+                .or(() -> judged.expectations().stream()
+                        .filter(met -> !met.met() && !met.expectation().demand().aboutNumber())
+                        .map(met -> met.expectation().subject())
+                        .filter(name -> judged.verdict(name).status() == Verdict.Status.INVALID)
+                        .min(Comparator.comparing(name -> !name.equals(Storm.PROMISE))))
+                .orElse("");
+    }
+
+    String text() {
+        var step = judged.run().trace().aftermath().steps().broken().entrySet().stream()
+                .findFirst();
+        if (step.isPresent()) {
+            return promise() + " is broken: " + step.get().getValue().reason() + "\nThe rule: "
+                    + step.get().getKey().sentence();
+        } else if (!promise().isEmpty()) {
+            return promise() + " is broken: " + judged.verdict(promise()).reason();
+        }
+        return Stream.concat(
+                        missingElection().stream(),
+                        judged.expectations().stream()
+                                .filter(met -> !met.met() || judged.idle(met))
+                                .sorted(Comparator.comparing(Met::met))
+                                .map(this::text))
+                .reduce((one, next) -> one + "\n" + next)
+                .orElse("The run did not meet its expectations.");
+    }
+
+    private String text(Met met) {
+        String name = met.expectation().subject();
+        return met.met()
+                ? "Nothing put " + name + " to the test."
+                        + Findings.named(judged, name)
+                                .map(one -> " " + one.promise())
+                                .orElse("")
+                : "Expected " + met.expectation().text() + ", but it was "
+                        + (met.expectation().demand().aboutNumber()
+                                ? Judgement.shown(judged, met)
+                                : met.measured())
+                        + ".";
+    }
+
+    private Optional<String> missingElection() {
+        List<RoleSpan> leaders = judged.dossier().parts().get(0).timeline().leaderships();
+        if (!judged.run()
+                .trace()
+                .aftermath()
+                .steps()
+                .tests()
+                .containsKey(StepRule.ELECTED_BY_QUORUM)) {
+            return Optional.empty();
+        } else if (leaders.isEmpty()) {
+            return Optional.of("No leader was elected, or none noted its role.");
+        }
+        for (Run.FaultReport fault : judged.run().faults()) {
+            List<RoleSpan> during = leaders.stream()
+                    .filter(one -> one.overlapNanos(fault.atNanos() - 1, fault.untilNanos()) > 0)
+                    .toList();
+            if (during.size() == 1
+                    && during.get(0).fromNanos() < fault.atNanos()
+                    && isCutOff(during.get(0).node(), fault)) {
+                return Optional.of("No new leader was elected after the leader was cut off at "
+                        + SimTime.moment(fault.atNanos()) + ", for as long as that lasted.");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isCutOff(NodeId leader, Run.FaultReport fault) {
+        return judged.variant().setup().cluster().nodes().stream()
+                .allMatch(node -> node.equals(leader)
+                        || fault.links().contains(new Run.Gripped(leader, node, true)));
+    }
+}
