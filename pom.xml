@@ -6,7 +6,7 @@
 
   <groupId>dev.anachron</groupId>
   <artifactId>anachron</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Anachron</name>
   <description>A deterministic discrete-event simulator for consistency experiments.</description>
@@ -27,6 +27,10 @@
 
   <!-- Every version in the house is written in this file, once. -->
   <properties>
+    <!-- The version of all modules; .ci/release gives another one. -->
+    <revision>0.1.0-SNAPSHOT</revision>
+    <flatten.phase>package</flatten.phase>
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time for all archive entries: two clean builds give the same bytes. -->
@@ -532,6 +536,25 @@
     </pluginManagement>
 
     <plugins>
+      <!-- Maven 3 would install POMs that name the property in place of the version. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>version</id>
+            <phase>${flatten.phase}</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The published modules need their parent. -->
       <plugin>
         <artifactId>maven-deploy-plugin</artifactId>
@@ -683,6 +706,7 @@
       <id>launcher</id>
       <properties>
         <build.folder>target/launcher</build.folder>
+        <flatten.phase>none</flatten.phase>
         <documents.phase>none</documents.phase>
       </properties>
       <build>

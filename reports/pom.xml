@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.anachron</groupId>
     <artifactId>anachron</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>anachron-reports</artifactId>
@@ -232,6 +232,8 @@
               <arguments>
                 <argument>--checks_only</argument>
                 <argument>--jscomp_error=checkTypes</argument>
+                <argument>--jscomp_error=undefinedVars</argument>
+                <argument>--dependency_mode=SORT_ONLY</argument>
                 <argument>--language_in=ECMASCRIPT_2020</argument>
                 <argument>--externs=${project.basedir}/src/build/page.js</argument>
                 <argument>--js=${project.basedir}/src/main/resources/dev/anachron/page/js/**.js</argument>

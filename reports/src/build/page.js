@@ -184,7 +184,7 @@ var Attempt;
  */
 var ResultVariant;
 
-/** @typedef {{kind: string, film: !FilmData, id: number}} */
+/** @typedef {{kind: string, film: ?, id: number}} */
 var Chosen;
 
 /**
@@ -445,7 +445,7 @@ var Plan;
 /** @typedef {{path: string, value: string, values: !Array<string>, meaning: string, main: boolean}} */
 var SettingChoice;
 
-/** @typedef {{yaml: string, hash: string, settings: !Array<!SettingChoice>, film: !FilmData}} */
+/** @typedef {{yaml: string, hash: string, settings: !Array<!SettingChoice>, film: ?}} */
 var TakenRun;
 
 /**
@@ -490,3 +490,6 @@ var LessonStep;
  *   leave: ?function()}}
  */
 var LessonPlan;
+
+// The compiler knows these only as members of window.
+var addEventListener, getSelection, innerHeight, localStorage, matchMedia, scrollBy, scrollTo, scrollY;

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.anachron</groupId>
     <artifactId>anachron-adapters</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>anachron-microraft</artifactId>

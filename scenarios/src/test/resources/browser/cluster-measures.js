@@ -1,7 +1,7 @@
 // Draws films as clusters and measures the elements, without the geometry of the page's own scripts.
 () => {
   const box = document.createElement('div');
-  Anachron.stop();
+  Anachron.stopPage();
   document.body.replaceChildren(box);
   const all = selector => Array.from(box.querySelectorAll(selector));
   const rect = element => element.getBoundingClientRect();
@@ -37,7 +37,7 @@
   }
 
   function* cuts(film, at) {
-    const cut = new Set(Anachron.inside(film).gripsAt(at)
+    const cut = new Set(Anachron.interiorOf(film).gripsAt(at)
       .flatMap(grip => grip.from.map((from, i) => `${from} ${grip.to[i]}`).filter((unused, i) => grip.cut[i] === 1)));
     const back = link => link.split(' ').reverse().join(' ');
     const links = new Map(all('[data-link]').map(path => [path.dataset.link, pointsOf(path)]));
@@ -63,7 +63,7 @@
   function steps(film, stage) {
     const section = document.createElement('section');
     section.innerHTML = `<div class="tale"><ol class="why">${'<li></li>'.repeat(film.story.length)}</ol></div>`;
-    Anachron.tale(section, film, stage, new AbortController().signal);
+    Anachron.addStory(section, film, stage, new AbortController().signal);
     return film.story.map((unused, step) => () => film.tell(step, false));
   }
 
@@ -76,10 +76,10 @@
   }
 
   async function load(text) {
-    const [film] = await Anachron.films([text]);
+    const [film] = await Anachron.readFilms([text]);
     const stage = new Anachron.Stage([film]);
     box.replaceChildren();
-    return { film, stage, view: Anachron.views.cluster(box, film, stage) };
+    return { film, stage, view: Anachron.clusterView(box, film, stage) };
   }
 
   /** On a laptop, on a projector with large type, and on a phone. */
@@ -93,7 +93,7 @@
         move();
         view.draw();
         return [...labels(), ...cuts(film, stage.at)]
-          .map(flaw => `${film.variant} at ${Anachron.moment(stage.at)}, ${width} wide${large ? ', large' : ''}: ${flaw}`);
+          .map(flaw => `${film.variant} at ${Anachron.momentText(stage.at)}, ${width} wide${large ? ', large' : ''}: ${flaw}`);
       });
     }).slice(0, 3);
   };

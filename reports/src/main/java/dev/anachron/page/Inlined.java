@@ -10,9 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The parts that the page includes so that it needs no network, and the policy that permits only
@@ -52,71 +50,6 @@ public record Inlined(String style, String script, String engine, String policy,
             "d3-axis",
             "d3-transition",
             "d3-zoom");
-
-    private static final List<String> OURS = List.of(
-            "page",
-            "shell",
-            "engine",
-            "legacy",
-            "film",
-            "stage",
-            "strip",
-            "labels",
-            "timeline",
-            "beside",
-            "messages",
-            "interior",
-            "cluster-geometry",
-            "cluster-parties",
-            "cluster-network",
-            "cluster-layout",
-            "cluster-routes",
-            "cluster-marks",
-            "cluster-elements",
-            "cluster-paint",
-            "cluster",
-            "loggrid",
-            "state",
-            "clocks",
-            "transcript",
-            "nodelog",
-            "whatif",
-            "charts",
-            "tale",
-            "inspector",
-            "progress",
-            "questions",
-            "lesson-player",
-            "lesson-screen",
-            "lesson",
-            "embed",
-            "transport",
-            "simulator",
-            "redraw",
-            "link",
-            "experiment",
-            "outcomes",
-            "workshop",
-            "editor",
-            "exercises",
-            "takeover",
-            "takeover-actions",
-            "takeover-verdict",
-            "takeover-player",
-            "takeover-counterattack",
-            "takeover-screen",
-            "takeover-start",
-            "catalogue",
-            "start");
-
-    private static final List<String> SCRIPTS = Stream.concat(
-                    Stream.concat(
-                            Stream.of("js/licence.js"),
-                            D3.stream().map(name -> "d3/" + name + ".min.js")),
-                    OURS.stream().map(name -> "js/" + name + ".js"))
-            .toList();
-
-    private static final Pattern COMMENT = Pattern.compile("//|/\\*\\*|\\*(?:[ /]|$)");
 
     /** For a page that cannot run scenarios. */
     static Inlined load() {
@@ -159,29 +92,23 @@ public record Inlined(String style, String script, String engine, String policy,
 
     /** What all pages have in common, read when the first one needs it. */
     private static final class Read {
-        static final String STYLE = resource("report.css")
-                + resource("cluster.css")
-                + resource("takeover.css")
-                + resource("lesson.css");
-        static final String SCRIPT = SCRIPTS.stream()
-                .map(name -> own(name) ? brief(resource(name)) : resource(name))
-                .collect(Collectors.joining("\n"));
+        static final String STYLE = String.join(
+                        "\n",
+                        ScriptLinker.code(resource("report.css")
+                                + resource("cluster.css")
+                                + resource("takeover.css")
+                                + resource("lesson.css")))
+                .replace("; ", ";")
+                .replace(" { ", "{");
+        static final String SCRIPT = resource("js/licence.js")
+                + D3.stream()
+                        .map(name -> resource("d3/" + name + ".min.js") + "\n")
+                        .collect(Collectors.joining())
+                + ScriptLinker.link("main.js");
         static final String STYLE_HASH = hash(STYLE);
         static final String SCRIPT_HASH = hash(SCRIPT);
 
         private Read() {}
-    }
-
-    private static boolean own(String name) {
-        return name.startsWith("js/") && !name.equals("js/licence.js");
-    }
-
-    /** The script without indentation and comment lines, which saves a tenth of a page. */
-    private static String brief(String script) {
-        return script.lines()
-                .map(String::strip)
-                .filter(line -> !COMMENT.matcher(line).lookingAt())
-                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     static String resource(String name) {

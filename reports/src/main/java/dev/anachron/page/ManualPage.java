@@ -42,7 +42,7 @@ public record ManualPage(
     public static Map<String, String> sharedFiles(JsonArray sections) {
         return Map.of(
                 "manual.css", Inlined.resource("manual.css"),
-                "manual.js", Inlined.resource("js/manual.js"),
+                "manual.js", ScriptLinker.link("manual.js"),
                 "sections.js", "var MANUAL_SECTIONS = " + sections.pretty().strip() + ";\n");
     }
 

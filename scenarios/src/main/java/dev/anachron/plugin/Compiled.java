@@ -1,6 +1,6 @@
 package dev.anachron.plugin;
 
-import dev.anachron.program.TemporaryFolders;
+import dev.anachron.program.process.TemporaryFolders;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;

@@ -2,9 +2,9 @@ package dev.anachron.plugin;
 
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.JavaProgramClasses;
-import dev.anachron.program.MissingToolException;
 import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
+import dev.anachron.program.language.MissingToolException;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;

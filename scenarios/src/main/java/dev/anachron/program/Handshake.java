@@ -3,9 +3,16 @@ package dev.anachron.program;
 import dev.anachron.base.SimTime;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.maelstrom.MaelstromReplies;
+import dev.anachron.program.maelstrom.MaelstromWorkload;
+import dev.anachron.program.maelstrom.ProgramMessage;
+import dev.anachron.program.maelstrom.Topology;
+import dev.anachron.program.maelstrom.WireValues;
 import dev.anachron.spi.NodeContext;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /** The messages {@code init} and {@code topology} to one process. With {@code as-maelstrom}, each waits for the answers before it (Maelstrom's db.clj). */
 final class Handshake {

@@ -5,6 +5,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.facts.FactLine;
+import dev.anachron.program.language.JavaValues;
 import dev.anachron.result.JsonTree;
 
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,14 @@ package dev.anachron.program;
 import dev.anachron.base.NodeId;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.language.ForkServer;
+import dev.anachron.program.language.NodeJsRandom;
+import dev.anachron.program.process.OrphanProcesses;
+import dev.anachron.program.process.ProcessSetup;
+import dev.anachron.program.process.RunningProgram;
+import dev.anachron.program.process.TemporaryFolders;
+import dev.anachron.program.process.Threads;
+import dev.anachron.program.process.VirtualClock;
 import dev.anachron.spi.NodeContext;
 
 import org.jspecify.annotations.Nullable;
@@ -19,12 +27,6 @@ import java.util.stream.Stream;
 
 /** Starts the processes of one run, and owns their files. */
 final class ProcessStarter {
-    /** Otherwise Python orders sets of texts differently in each process, and the tasks of Rust's Tokio race on several threads. */
-    static final Map<String, String> REPEATABLE =
-            Map.of("PYTHONHASHSEED", "0", "TOKIO_WORKER_THREADS", "1", "PYTHONIOENCODING", "utf-8");
-
-    static final String REMEDY =
-            "let the program work in steps, as the Raft lab's starters do (see 'Programs as nodes' in the manual), or use Linux with cc, as in WSL or a container";
 
     private final ProgramProtocol protocol;
     private final Path folder;
@@ -82,7 +84,7 @@ final class ProcessStarter {
                 throw notStarted(e);
             }
         }
-        Map<String, String> environment = new HashMap<>(REPEATABLE);
+        Map<String, String> environment = new HashMap<>(ProcessSetup.REPEATABLE);
         environment.put(OrphanProcesses.MARK, own.toString());
         environment.put("ANACHRON_FOLDER", files.toString());
         nodeJsRandom.putInto(environment, own, seed);
@@ -159,6 +161,6 @@ final class ProcessStarter {
                                 : Optional.of(
                                         "a C compiler (cc), glibc, and a temporary folder in which programs may run"))
                 .map(needed -> "the program gets no virtual time here, which needs " + needed + "; "
-                        + REMEDY);
+                        + VirtualClock.REMEDY);
     }
 }

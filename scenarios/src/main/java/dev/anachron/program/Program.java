@@ -2,12 +2,16 @@ package dev.anachron.program;
 
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.guest.Sandbox;
+import dev.anachron.program.language.FileStart;
+import dev.anachron.program.language.GoPackage;
+import dev.anachron.program.language.Interpreters;
+import dev.anachron.program.process.SteppedProcess;
+import dev.anachron.program.process.TemporaryFolders;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +56,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         if (!Files.isRegularFile(file) || path.endsWith(".jar")) {
             return null;
         }
-        String begin = begin(file);
+        String begin = FileStart.begin(file);
         if (begin.equals(WEB_ASSEMBLY)) {
             return new Program(file, List.of());
         }
@@ -117,27 +121,12 @@ public record Program(Path file, List<String> command, List<String> arguments) {
 
     /** Whether it is a finished binary that asks the system itself for the time: a static one, or one of Go. */
     public boolean isStatic() {
-        if (!begin(file).equals("\u007fELF")) {
+        if (!FileStart.begin(file).equals("\u007fELF")) {
             return false;
         }
         // Both the name of the dynamic loader and Go's note are near the beginning.
-        String head = head(file, 1 << 16);
+        String head = FileStart.head(file, 1 << 16);
         return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
-    }
-
-    /** The first four bytes; empty if there are none. */
-    static String begin(Path file) {
-        String first = head(file, 4);
-        return first.length() < 4 ? "" : first;
-    }
-
-    /** At most this many bytes from the beginning; empty if the file cannot be read. */
-    private static String head(Path file, int bytes) {
-        try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return "";
-        }
     }
 
     /** Why the system did not start it: mostly since its first line names what is not there. */
@@ -151,7 +140,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     }
 
     private static String firstLine(Path file) {
-        return head(file, SHOWN).split("\n", 2)[0];
+        return FileStart.head(file, SHOWN).split("\n", 2)[0];
     }
 
     /** Checks the first bytes, since some systems call every file executable. */
@@ -187,6 +176,8 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     /** Whether its code says that it works in steps; see {@link SteppedProcess}. */
     boolean isStepped() {
         return (isGo() ? GoPackage.files(file) : List.of(file))
-                .stream().anyMatch(one -> head(one, CODE_AT_MOST).contains(SteppedProcess.STEP));
+                .stream()
+                        .anyMatch(one ->
+                                FileStart.head(one, CODE_AT_MOST).contains(SteppedProcess.STEP));
     }
 }

@@ -4,6 +4,8 @@ import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.Version;
+import dev.anachron.program.facts.FactLine;
+import dev.anachron.program.facts.NotedLogs;
 import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeContext;

@@ -4,6 +4,14 @@ import dev.anachron.base.Command;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.guest.Sandbox;
+import dev.anachron.program.language.ForkServers;
+import dev.anachron.program.language.Interpreters;
+import dev.anachron.program.maelstrom.MaelstromWorkload;
+import dev.anachron.program.maelstrom.Topology;
+import dev.anachron.program.process.Patience;
+import dev.anachron.program.process.RunningProgram;
+import dev.anachron.program.process.Threads;
+import dev.anachron.program.process.VirtualClock;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.Node;
@@ -85,7 +93,7 @@ public final class ProgramProtocol implements Protocol {
         this.stepped = sandboxed == null && program.isStepped()
                 ? new SteppedProgram(this.program, this.patience)
                 : null;
-        this.forkServers = new ForkServers(this.program);
+        this.forkServers = new ForkServers(this.program.asPython());
     }
 
     /** For a program that runs inside this Java. */
@@ -94,7 +102,7 @@ public final class ProgramProtocol implements Protocol {
         this.sandboxed = opened;
         this.patience = new Patience(PATIENCE);
         this.stepped = null;
-        this.forkServers = new ForkServers(program);
+        this.forkServers = new ForkServers(List.of());
     }
 
     @Override
@@ -336,7 +344,7 @@ public final class ProgramProtocol implements Protocol {
                 && process.actsByItself()) {
             throw new MisbehavedProgramException(
                     "the program has timers of its own, which cannot be simulated without Linux's /proc; "
-                            + ProcessStarter.REMEDY);
+                            + VirtualClock.REMEDY);
         }
         hasNoTimers = true;
     }

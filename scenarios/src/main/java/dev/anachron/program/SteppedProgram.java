@@ -2,6 +2,9 @@ package dev.anachron.program;
 
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.guest.Guest;
+import dev.anachron.program.process.Patience;
+import dev.anachron.program.process.ProcessSetup;
+import dev.anachron.program.process.SteppedProcess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +37,7 @@ final class SteppedProgram {
         if (process == null) {
             ProcessBuilder builder =
                     new ProcessBuilder(program.command()).directory(folder.toFile());
-            builder.environment().putAll(ProcessStarter.REPEATABLE);
+            builder.environment().putAll(ProcessSetup.REPEATABLE);
             // Since Go 1.24, rand.Seed does nothing by default (go.dev/doc/godebug).
             builder.environment()
                     .putAll(Map.of(

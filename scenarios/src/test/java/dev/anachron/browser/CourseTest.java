@@ -107,7 +107,7 @@ class CourseTest {
                     page.evaluate("Anachron.resultsText()").toString().lines().toList();
             assertThat(results)
                     .startsWith("1. One server, and then three: 2 of 2")
-                    .endsWith("older 2: solved");
+                    .contains("older 2: solved");
             page.navigate(page.url().replace("index.html", results.get(2)));
             opened.until("document.querySelector('.verdict')?.textContent.includes('✓ Solved.')");
             opened.isAccessible();

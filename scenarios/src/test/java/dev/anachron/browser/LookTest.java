@@ -9,14 +9,17 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
+
 import dev.anachron.Sample;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+import java.util.List;
 
 /** For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts. */
 @ExtendWith(Screens.class)
@@ -158,7 +161,7 @@ class LookTest {
         try (Opened opened =
                 screen.open(screen.pages().dethroned(), "#variant-2@2.2s").ready()) {
             opened.seeAll();
-            opened.page().evaluate("Anachron.reveal(Anachron.stage.film)");
+            opened.page().evaluate("Anachron.revealPlayer(Anachron.stage.film)");
             Locator heading = opened.in(2, ".tale h3").first();
             double before = heading.boundingBox().y;
             for (String type : List.of("large", "usual")) {

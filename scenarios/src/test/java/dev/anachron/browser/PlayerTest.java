@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
-import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.util.List;
 
 /** One playhead, and all that moves it. */
 @ExtendWith(Screens.class)
@@ -137,8 +139,8 @@ class PlayerTest {
             opened.press("ArrowRight", "ArrowRight", "ArrowRight");
             assertThat(event(opened)).isEqualTo(event + 3);
             assertThat(opened.page()
-                            .evaluate("Anachron.moment(Anachron.stage.film.events.at[" + (event + 3)
-                                    + "])"))
+                            .evaluate("Anachron.momentText(Anachron.stage.film.events.at["
+                                    + (event + 3) + "])"))
                     .isEqualTo(opened.time());
             Locator current = opened.view(1, "transcript").locator("tr[aria-current=true]");
             assertThat(current.locator("td").allTextContents())

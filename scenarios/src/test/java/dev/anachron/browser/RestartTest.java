@@ -2,10 +2,11 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.util.Arrays;
 
 /** A page is started again without a reload, and nothing is left of what was there before. */
 @ExtendWith(Screens.class)
@@ -14,8 +15,8 @@ class RestartTest {
     /** The films of this page as plain data, unpacked by the page itself. */
     private static final String AGAIN = """
             async () => {
-              const films = await Anachron.films(Anachron.filmTexts());
-              Anachron.start(films);
+              const films = await Anachron.readFilms(Anachron.filmTexts());
+              Anachron.startPage(films);
             }""";
 
     @Test
@@ -42,14 +43,14 @@ class RestartTest {
     @Test
     void aPageThatIsStoppedIsAsItWasWritten(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
-            opened.page().evaluate("Anachron.stop()");
+            opened.page().evaluate("Anachron.stopPage()");
             String written = body(opened);
             opened.page().evaluate(AGAIN);
             opened.ready();
             opened.seeAll();
             opened.press("v", "l", "?", "Escape");
             assertThat(body(opened)).hasSizeGreaterThan(written.length());
-            opened.page().evaluate("Anachron.stop()");
+            opened.page().evaluate("Anachron.stopPage()");
             assertThat(difference(written, body(opened))).isEmpty();
         }
     }
@@ -87,7 +88,7 @@ class RestartTest {
                       const stream = new Blob([bytes]).stream()
                         .pipeThrough(new DecompressionStream('deflate'));
                       const plain = await new Response(stream).text();
-                      const films = await Anachron.films([packed, plain]);
+                      const films = await Anachron.readFilms([packed, plain]);
                       const text = film => JSON.stringify([film.events, film.messages, film.operations]);
                       return text(films[0]) === text(films[1]) && films[1].number === 1;
                     }""");

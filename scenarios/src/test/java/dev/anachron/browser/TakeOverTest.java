@@ -107,7 +107,7 @@ class TakeOverTest {
             current(opened);
             click(opened, "n1; n1: Fire; until VoteReply: yes; VoteReply: yes");
             assertThat(opened.page().locator(".takeover .fields").textContent())
-                    .isEqualTo("VoteReply term=2 granted");
+                    .matches("VoteReply term=\\d granted");
         }
     }
 

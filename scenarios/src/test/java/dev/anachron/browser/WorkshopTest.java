@@ -3,17 +3,20 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** What is changed in the page, the whole page follows. */
 @ExtendWith(Screens.class)
@@ -26,7 +29,7 @@ class WorkshopTest {
     /** All that a reader sees, without what the player adds. */
     private static final String SHOWN = """
             () => {
-              Anachron.stop();
+              Anachron.stopPage();
               return ['header.answer', 'nav', 'main', '#legend'].map(part => {
                 const one = document.querySelector(part).cloneNode(true);
                 one.querySelectorAll('[style]').forEach(styled => styled.removeAttribute('style'));
@@ -207,7 +210,7 @@ class WorkshopTest {
             Object counted = opened.page().evaluate("""
                     async () => {
                       let last = null;
-                      await Anachron.often(Anachron.experiment, 'pause', 12, now => last = now);
+                      await Anachron.howOften(Anachron.experiment, 'pause', 12, now => last = now);
                       return Anachron.shareText(last.broken.get('linearizable') || 0, last.runs);
                     }""");
             assertThat(said).containsPattern("pause +" + Pattern.quote(String.valueOf(counted)));

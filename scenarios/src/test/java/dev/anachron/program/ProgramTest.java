@@ -13,7 +13,20 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.program.language.FileStart;
+import dev.anachron.program.language.GoOverlay;
 import dev.anachron.trace.TraceEvent;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,15 +39,6 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Processes as nodes: in virtual time, and with a clear end. */
 @Tag("long")
@@ -345,7 +349,7 @@ class ProgramTest {
         List<String> command = Objects.requireNonNull(Program.in(node)).command();
         assertThat(command).endsWith(node.toString());
         if (command.size() == 2) {
-            assertThat(Program.begin(Path.of(command.get(0)))).isEqualTo("\u007fELF");
+            assertThat(FileStart.begin(Path.of(command.get(0)))).isEqualTo("\u007fELF");
         }
     }
 

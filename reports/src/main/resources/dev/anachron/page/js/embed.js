@@ -1,33 +1,35 @@
 // One run in someone else's page: only the cluster and its player. The address is #embed, or #embed=VARIANT@2.5s.
-(function () {
-  'use strict';
+import { clusterView } from './cluster.js';
+import { make, patch } from './elements.js';
+import { Film } from './film.js';
+import { inspect } from './inspector.js';
+import { Stage } from './stage.js';
+import { TakeOverPlayer } from './takeover-player.js';
 
-  /** @param {!Array<!Anachron.Film>} films */
-  Anachron.embed = function (films) {
-    const make = Anachron.make;
-    const address = /^#embed(?:=([^@]*))?(?:@(\d+(?:\.\d+)?)s)?$/.exec(location.hash.replace('%40', '@'));
-    const film = address && films.find(one => !address[1] || encodeURIComponent(one.variant) === address[1]);
-    const root = make(/** @type {!Element} */ (document.body), 'div', 'walkthrough embedded');
-    root.setAttribute('role', 'main');
-    if (!film) {
-      make(root, 'p', '', `Expected an address such as #embed=${films[0].variant}@1.5s. The variants are: ${films.map(one => one.variant).join(', ')}.`);
-      return;
-    }
-    const stage = new Anachron.Stage([film]);
-    const box = make(root, 'div', 'fitted');
-    const bar = make(root, 'div', 'controls');
-    const view = Anachron.views['cluster'](box, film, stage);
-    const go = (/** number */ nanos) => {
-      stage.playing = false;
-      stage.go(nanos);
-    };
-    const player = new Anachron.TakeOverPlayer({ stage, go, pause: () => go(stage.at) });
-    stage.on(() => {
-      Anachron.patch(bar, [Anachron.inspect(stage), ...player.controls()].filter(Boolean));
-      view.draw();
-    });
-    new ResizeObserver(() => stage.changed()).observe(box);
-    stage.speed = 0.03;
-    go(Number(address[2] ?? 0) * 1e9);
+/** @param {!Array<!Film>} films */
+export function embed(films) {
+  const address = /^#embed(?:=([^@]*))?(?:@(\d+(?:\.\d+)?)s)?$/.exec(location.hash.replace('%40', '@'));
+  const film = address && films.find(one => !address[1] || encodeURIComponent(one.variant) === address[1]);
+  const root = make(/** @type {!Element} */ (document.body), 'div', 'walkthrough embedded');
+  root.setAttribute('role', 'main');
+  if (!film) {
+    make(root, 'p', '', `Expected an address such as #embed=${films[0].variant}@1.5s. The variants are: ${films.map(one => one.variant).join(', ')}.`);
+    return;
+  }
+  const stage = new Stage([film]);
+  const box = make(root, 'div', 'fitted');
+  const bar = make(root, 'div', 'controls');
+  const view = clusterView(box, film, stage);
+  const go = (/** number */ nanos) => {
+    stage.playing = false;
+    stage.go(nanos);
   };
-}());
+  const player = new TakeOverPlayer({ stage, go, pause: () => go(stage.at) });
+  stage.on(() => {
+    patch(bar, [inspect(stage), ...player.controls()].filter(Boolean));
+    view.draw();
+  });
+  new ResizeObserver(() => stage.changed()).observe(box);
+  stage.speed = 0.03;
+  go(Number(address[2] ?? 0) * 1e9);
+}

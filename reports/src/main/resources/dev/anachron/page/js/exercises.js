@@ -1,158 +1,157 @@
 // Tasks for the reader. The run decides whether one is solved, not the text.
-(function () {
-  'use strict';
+import { make, press } from './elements.js';
+import { onwardLinks } from './lesson.js';
+import { experimentFragment } from './link.js';
+import { copyResults, keepSolution } from './progress.js';
+import { session } from './session.js';
+import { simulator } from './simulator.js';
 
-  /** A longer list of settings is folded. */
-  var OPEN_AT_MOST = 6;
+/** A longer list of settings is folded. */
+const OPEN_AT_MOST = 6;
 
-  /** @constructor */
-  function Exercises(experiment) {
-    var exercises = this;
-    exercises.experiment = experiment;
-    exercises.lesson = experiment.original.file.replace(/\.yaml$/, '');
-    exercises.box = document.createElement('section');
-    exercises.box.className = 'exercises';
-    exercises.box.setAttribute('aria-label', 'Exercises');
-    document.querySelector('header.answer').before(exercises.box);
-    var given = experiment.original.exercises;
-    var desk = Anachron.make(exercises.box, 'div', 'beside-editor');
-    var left = Anachron.make(desk, 'div');
-    Anachron.make(left, 'h2', '', given.length === 1 ? 'Your task' : 'Your tasks');
-    Anachron.make(left, 'p', 'note', 'Change the scenario and press Run. Each change is checked with three seeds.');
-    var list = Anachron.make(left, 'ol', 'tasks');
-    exercises.editor = /** @type {!Element} */ (document.querySelector('.editor'));
-    desk.appendChild(exercises.editor);
-    exercises.verdict = document.createElement('div');
-    exercises.verdict.className = 'verdict';
-    exercises.verdict.setAttribute('role', 'status');
-    exercises.editor.querySelector('.tools').after(exercises.verdict);
-    exercises.tasks = given.map(function (exercise, i) { return exercises.task(list, exercise, i + 1); });
-    exercises.ways = Anachron.make(exercises.verdict, 'p', 'ways');
-    exercises.ways.append(...Anachron.onwardLinks().map(link => link.cloneNode(true)));
-    Anachron.press(exercises.ways, 'Copy my results', Anachron.copyResults);
-    exercises.ask(experiment.original.questions || []);
-    experiment.on(function () { exercises.check(); });
-    exercises.check();
+/**
+ * The paths that may be changed, each with its values and its meaning if they are known.
+ *
+ * @param {!Exercise} exercise
+ */
+function allowed(item, exercise) {
+  const others = exercise.change.filter(path => !exercise.settings.some(setting => setting.path === path));
+  const details = make(item, 'details', 'allowed');
+  make(details, 'summary', '', exercise.change.length === 0 ? 'You may change anything' : 'You may change');
+  const list = make(details, 'ul');
+  others.forEach(path => { make(make(list, 'li'), 'code', '', path); });
+  exercise.settings.forEach(setting => {
+    const line = make(list, 'li');
+    make(line, 'code', '', setting.path);
+    line.append(': ' + setting.values);
+    make(line, 'span', 'small', setting.meaning);
+  });
+  details.open = list.children.length <= OPEN_AT_MOST;
+}
+
+class Exercises {
+  constructor(experiment) {
+    this.experiment = experiment;
+    this.checked = '';
+    this.lesson = experiment.original.file.replace(/\.yaml$/, '');
+    this.box = document.createElement('section');
+    this.box.className = 'exercises';
+    this.box.setAttribute('aria-label', 'Exercises');
+    document.querySelector('header.answer').before(this.box);
+    const given = experiment.original.exercises;
+    const desk = make(this.box, 'div', 'beside-editor');
+    const left = make(desk, 'div');
+    make(left, 'h2', '', given.length === 1 ? 'Your task' : 'Your tasks');
+    make(left, 'p', 'note', 'Change the scenario and press Run. Each change is checked with three seeds.');
+    const list = make(left, 'ol', 'tasks');
+    this.editor = /** @type {!Element} */ (document.querySelector('.editor'));
+    desk.appendChild(this.editor);
+    this.verdict = document.createElement('div');
+    this.verdict.className = 'verdict';
+    this.verdict.setAttribute('role', 'status');
+    this.editor.querySelector('.tools').after(this.verdict);
+    this.tasks = given.map((exercise, i) => this.task(list, exercise, i + 1));
+    this.ways = make(this.verdict, 'p', 'ways');
+    this.ways.append(...onwardLinks().map(link => link.cloneNode(true)));
+    press(this.ways, 'Copy my results', copyResults);
+    this.ask(experiment.original.questions || []);
+    experiment.on(() => { this.check(); });
+    this.check();
   }
 
-  /**
-   * The paths that may be changed, each with its values and its meaning if they are known.
-   *
-   * @param {!Exercise} exercise
-   */
-  function allowed(item, exercise) {
-    var others = exercise.change.filter(function (path) {
-      return !exercise.settings.some(function (setting) { return setting.path === path; });
+  /** What an exam or an interview could ask; the answer comes with a click. */
+  ask(questions) {
+    if (questions.length === 0) {
+      return;
+    }
+    const lesson = this.lesson;
+    make(this.box, 'h2', '', 'An exam could ask');
+    const list = make(this.box, 'ul', 'sayings');
+    questions.forEach(question => {
+      const details = make(make(list, 'li'), 'details');
+      make(details, 'summary', '', question.ask);
+      const answer = make(details, 'p', '', question.answer + ' ');
+      if (question.proven) {
+        make(answer, 'a', '', 'A run shows it.').href = lesson + '.html';
+      }
     });
-    var details = Anachron.make(item, 'details', 'allowed');
-    Anachron.make(details, 'summary', '', exercise.change.length === 0 ? 'You may change anything' : 'You may change');
-    var list = Anachron.make(details, 'ul');
-    others.forEach(function (path) { Anachron.make(Anachron.make(list, 'li'), 'code', '', path); });
-    exercise.settings.forEach(function (setting) {
-      var line = Anachron.make(list, 'li');
-      Anachron.make(line, 'code', '', setting.path);
-      line.append(': ' + setting.values);
-      Anachron.make(line, 'span', 'small', setting.meaning);
-    });
-    details.open = list.children.length <= OPEN_AT_MOST;
   }
 
-  Exercises.prototype = {
-    /** What an exam or an interview could ask; the answer comes with a click. */
-    ask: function (questions) {
-      if (questions.length === 0) {
-        return;
-      }
-      var lesson = this.lesson;
-      Anachron.make(this.box, 'h2', '', 'An exam could ask');
-      var list = Anachron.make(this.box, 'ul', 'sayings');
-      questions.forEach(function (question) {
-        var details = Anachron.make(Anachron.make(list, 'li'), 'details');
-        Anachron.make(details, 'summary', '', question.ask);
-        var answer = Anachron.make(details, 'p', '', question.answer + ' ');
-        if (question.proven) {
-          Anachron.make(answer, 'a', '', 'A run shows it.').href = lesson + '.html';
-        }
-      });
-    },
-
-    /** The task is beside the editor, and its verdict below the button Run. */
-    task: function (list, exercise, number) {
-      var several = this.experiment.original.exercises.length > 1;
-      var item = Anachron.make(list, 'li');
-      Anachron.make(item, 'strong', '', (several ? number + '. ' : '') + exercise.task);
-      allowed(item, exercise);
-      if (exercise.hint) {
-        var hint = Anachron.make(item, 'details');
-        Anachron.make(hint, 'summary', '', 'Hint');
-        Anachron.make(hint, 'p', '', exercise.hint);
-      }
-      var result = Anachron.make(this.verdict, 'div', 'attempt');
-      var line = Anachron.make(result, 'p', '', several ? 'Task ' + number + ': ' : '');
-      return { exercise: exercise, number: number, item: item, state: Anachron.make(line, 'b', 'state'),
-        goals: Anachron.make(result, 'ul', 'goals') };
-    },
-
-    /** After each run that worked; a task that cannot be checked says why. */
-    check: function () {
-      var exercises = this;
-      var experiment = exercises.experiment;
-      var now = JSON.stringify(experiment.request());
-      if (experiment.running || experiment.problem !== '' || exercises.checked === now) {
-        return;
-      }
-      exercises.checked = now;
-      exercises.tasks.forEach(function (task) {
-        task.state.textContent = 'Checking …';
-        task.goals.replaceChildren();
-        Anachron.simulator.attempt(experiment.request(), task.exercise.text, experiment.original.yaml)
-          .then(function (attempt) {
-            if (exercises.checked === now) {
-              exercises.show(task, attempt);
-              exercises.update();
-            }
-          }, function (failure) {
-            if (exercises.checked === now) {
-              task.state.textContent = failure.message;
-              exercises.update();
-            }
-          });
-      });
-      exercises.update();
-    },
-
-    /** @param {!Attempt} attempt */
-    show: function (task, attempt) {
-      var seed = attempt.seed === this.experiment.original.seed ? '' : ' with seed ' + attempt.seed;
-      var missed = attempt.goals.filter(function (goal) { return !goal.met; });
-      task.state.textContent = attempt.solved ? '✓ Solved.'
-        : missed.length === 0 ? 'The goal is reached, but this task does not allow your change.'
-          : this.experiment.isOriginal() ? 'Not solved yet.' : 'Not solved' + seed + '.';
-      missed.forEach(function (goal) {
-        var line = Anachron.make(task.goals, 'li', '', '✕ ' + goal.result + '. ');
-        Anachron.make(line, 'span', 'small block', goal.meaning);
-      });
-      attempt.outside.forEach(function (change) {
-        Anachron.make(task.goals, 'li', '', '✕ Undo this change: ' + change);
-      });
-      if (attempt.solved) {
-        task.item.className = 'solved'; // it stays, since the next task may need another scenario
-        Anachron.fragment(this.experiment).then(changes => Anachron.keepSolution(this.lesson, task.number, task.exercise.task, '#' + changes));
-      }
-    },
-
-    /** Offers the next lesson when all is solved, and keeps the verdict in sight of a reader who is in the editor. */
-    update: function () {
-      this.ways.hidden = this.tasks.some(function (task) { return task.item.className !== 'solved'; });
-      if (this.editor.contains(document.activeElement)) {
-        this.verdict.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-      }
+  /** The task is beside the editor, and its verdict below the button Run. */
+  task(list, exercise, number) {
+    const several = this.experiment.original.exercises.length > 1;
+    const item = make(list, 'li');
+    make(item, 'strong', '', (several ? number + '. ' : '') + exercise.task);
+    allowed(item, exercise);
+    if (exercise.hint) {
+      const hint = make(item, 'details');
+      make(hint, 'summary', '', 'Hint');
+      make(hint, 'p', '', exercise.hint);
     }
-  };
+    const result = make(this.verdict, 'div', 'attempt');
+    const line = make(result, 'p', '', several ? 'Task ' + number + ': ' : '');
+    return { exercise, number, item, state: make(line, 'b', 'state'),
+      goals: make(result, 'ul', 'goals') };
+  }
 
-  Anachron.exercises = function (experiment) {
-    if (experiment.original.exercises) {
-      Anachron.tasks = new Exercises(experiment);
+  /** After each run that worked; a task that cannot be checked says why. */
+  check() {
+    const experiment = this.experiment;
+    const now = JSON.stringify(experiment.request());
+    if (experiment.running || experiment.problem !== '' || this.checked === now) {
+      return;
     }
-  };
-}());
+    this.checked = now;
+    this.tasks.forEach(task => {
+      task.state.textContent = 'Checking …';
+      task.goals.replaceChildren();
+      simulator.attempt(experiment.request(), task.exercise.text, experiment.original.yaml)
+        .then(attempt => {
+          if (this.checked === now) {
+            this.show(task, attempt);
+            this.update();
+          }
+        }, failure => {
+          if (this.checked === now) {
+            task.state.textContent = failure.message;
+            this.update();
+          }
+        });
+    });
+    this.update();
+  }
+
+  /** @param {!Attempt} attempt */
+  show(task, attempt) {
+    const seed = attempt.seed === this.experiment.original.seed ? '' : ' with seed ' + attempt.seed;
+    const missed = attempt.goals.filter(goal => !goal.met);
+    task.state.textContent = attempt.solved ? '✓ Solved.'
+      : missed.length === 0 ? 'The goal is reached, but this task does not allow your change.'
+        : this.experiment.isOriginal() ? 'Not solved yet.' : 'Not solved' + seed + '.';
+    missed.forEach(goal => {
+      const line = make(task.goals, 'li', '', '✕ ' + goal.result + '. ');
+      make(line, 'span', 'small block', goal.meaning);
+    });
+    attempt.outside.forEach(change => {
+      make(task.goals, 'li', '', '✕ Undo this change: ' + change);
+    });
+    if (attempt.solved) {
+      task.item.className = 'solved'; // it stays, since the next task may need another scenario
+      experimentFragment(this.experiment).then(changes => keepSolution(this.lesson, task.number, task.exercise.task, '#' + changes));
+    }
+  }
+
+  /** Offers the next lesson when all is solved, and keeps the verdict in sight of a reader who is in the editor. */
+  update() {
+    this.ways.hidden = this.tasks.some(task => task.item.className !== 'solved');
+    if (this.editor.contains(document.activeElement)) {
+      this.verdict.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    }
+  }
+}
+
+export function addExercises(experiment) {
+  if (experiment.original.exercises) {
+    session.tasks = new Exercises(experiment);
+  }
+}

@@ -1,62 +1,67 @@
 // The lines that nodes logged themselves, around the playhead.
-(function () {
-  'use strict';
+import { Film, lastNotAbove, momentText } from './film.js';
+import { Stage } from './stage.js';
 
-  var BEFORE = 10;
-  var AFTER = 5;
+const BEFORE = 10;
+const AFTER = 5;
+
+/**
+ * @param {!Film} film
+ * @return {!Array<!FilmLogged>}
+ */
+function lines(film) {
+  return film.log || [];
+}
+
+export function hasNoLog(film) { return lines(film).length === 0; }
+
+/**
+ * @param {!HTMLElement} box
+ * @param {!Film} film
+ * @param {!Stage} stage
+ * @return {{draw: function()}}
+ */
+export function logView(box, film, stage) {
+  const table = document.createElement('table');
+  table.className = 'transcript log';
+  box.appendChild(table);
+  const body = table.appendChild(document.createElement('tbody'));
+  const all = lines(film);
+  const times = all.map(line => line.atNanos);
+  let drawn = '';
 
   /**
-   * @param {!Anachron.Film} film
-   * @return {!Array<!FilmLogged>}
+   * @param {!FilmLogged} line
+   * @param {boolean} latest
+   * @return {!Element}
    */
-  function lines(film) {
-    return film.log || [];
+  function row(line, latest) {
+    const cells = document.createElement('tr');
+    [momentText(line.atNanos), film.name(line.party), line.level, line.text.trim()].forEach(text => {
+      cells.appendChild(document.createElement('td')).textContent = text;
+    });
+    if (latest) {
+      cells.className = 'key';
+      cells.setAttribute('aria-current', 'true');
+    }
+    cells.addEventListener('click', () => {
+      stage.film = film;
+      stage.go(line.atNanos, { film });
+    });
+    return cells;
   }
 
-  Anachron.emptyViews['log'] = function (film) { return lines(film).length === 0; };
-
-  Anachron.view('log', function (box, film, stage) {
-    var table = document.createElement('table');
-    table.className = 'transcript log';
-    box.appendChild(table);
-    var body = table.appendChild(document.createElement('tbody'));
-    var all = lines(film);
-    var times = all.map(function (line) { return line.atNanos; });
-    var drawn = '';
-
-    /**
-     * @param {!FilmLogged} line
-     * @param {boolean} latest
-     * @return {!Element}
-     */
-    function row(line, latest) {
-      var cells = document.createElement('tr');
-      [Anachron.moment(line.atNanos), film.name(line.party), line.level, line.text.trim()].forEach(function (text) {
-        cells.appendChild(document.createElement('td')).textContent = text;
-      });
-      if (latest) {
-        cells.className = 'key';
-        cells.setAttribute('aria-current', 'true');
+  return {
+    draw () {
+      const here = lastNotAbove(times, stage.at);
+      if (drawn === String(here)) {
+        return;
       }
-      cells.addEventListener('click', function () {
-        stage.film = film;
-        stage.go(line.atNanos, { film: film });
-      });
-      return cells;
+      drawn = String(here);
+      body.replaceChildren();
+      for (let i = Math.max(0, here - BEFORE); i <= Math.min(all.length - 1, here + AFTER); i++) {
+        body.appendChild(row(all[i], i === here));
+      }
     }
-
-    return {
-      draw: function () {
-        var here = Anachron.lastNotAbove(times, stage.at);
-        if (drawn === String(here)) {
-          return;
-        }
-        drawn = String(here);
-        body.replaceChildren();
-        for (var i = Math.max(0, here - BEFORE); i <= Math.min(all.length - 1, here + AFTER); i++) {
-          body.appendChild(row(all[i], i === here));
-        }
-      }
-    };
-  });
-}());
+  };
+}

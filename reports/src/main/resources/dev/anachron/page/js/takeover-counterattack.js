@@ -1,37 +1,37 @@
 // Plays the attack that wins against the settings which a reader has chosen in an exercise.
-(function () {
-  'use strict';
+import { Film } from './film.js';
+import { LessonScreen } from './lesson-screen.js';
+import { TakeOver } from './takeover.js';
 
-  /**
-   * @param {!Anachron.Film} film
-   * @param {number} from
-   * @param {number} to
-   * @return {string} the faults and requests that begin or end in this time
-   */
-  function happenings(film, from, to) {
-    const within = (/** number */ nanos) => from < nanos && nanos <= to;
-    const { invoked, client, call } = film.operations;
-    return [...film.faults.filter(fault => within(fault.atNanos)).map(fault => `A fault begins: ${fault.what}.`),
-      ...film.faults.filter(fault => fault.atNanos < fault.untilNanos && within(fault.untilNanos)).map(fault => `A fault ends: ${fault.what}.`),
-      ...Array.from(invoked.keys()).filter(row => within(invoked[row])).slice(0, 2).map(row => `${film.name(client[row])} asks: ${film.word(call[row])}.`)].join(' ');
-  }
+/**
+ * @param {!Film} film
+ * @param {number} from
+ * @param {number} to
+ * @return {string} the faults and requests that begin or end in this time
+ */
+function happenings(film, from, to) {
+  const within = (/** number */ nanos) => from < nanos && nanos <= to;
+  const { invoked, client, call } = film.operations;
+  return [...film.faults.filter(fault => within(fault.atNanos)).map(fault => `A fault begins: ${fault.what}.`),
+    ...film.faults.filter(fault => fault.atNanos < fault.untilNanos && within(fault.untilNanos)).map(fault => `A fault ends: ${fault.what}.`),
+    ...Array.from(invoked.keys()).filter(row => within(invoked[row])).slice(0, 2).map(row => `${film.name(client[row])} asks: ${film.word(call[row])}.`)].join(' ');
+}
 
-  /**
-   * @param {!Anachron.TakeOver} run
-   * @param {!Element} parent
-   */
-  Anachron.playCounterattack = function (run, parent) {
-    const chosen = run.plan().settings;
-    const attack = run.challenge.counterattacks.find(({ settings }) => settings.length === chosen.length && settings.every(one => chosen.includes(one)));
-    run.ask('run', attack).then(whole => run.ask('story', attack, attack.untilNanos).then(({ story }) => {
-      const film = new Anachron.Film(whole.film, 0);
-      const ends = film.faults.map(fault => fault.untilNanos).filter(nanos => nanos < attack.untilNanos);
-      const stops = Array.from(new Set([...attack.actions.map(one => one.atNanos), ...ends, attack.untilNanos]), nanos => nanos - 1).sort((a, b) => a - b);
-      const steps = [{ film: 0, from: stops[0], to: stops[0], term: 'Your setting stops your attack. Watch this one.', say: 'The cluster keeps your setting.' },
-        ...stops.slice(1).map((to, i) => ({ film: 0, from: stops[i], to, say: happenings(film, stops[i], to) }))];
-      const screen = new Anachron.LessonScreen(parent, [film], { title: run.challenge.title, steps, links: [], moved: () => {}, leave: () => screen.close(),
-        summary: (story[story.length - 1]?.text ?? 'So this attack reaches the goal.') + ' Try other settings.' });
-      screen.show(0);
-    })).catch(failure => run.fail(failure));
-  };
-}());
+/**
+ * @param {!TakeOver} run
+ * @param {!Element} parent
+ */
+export function playCounterattack(run, parent) {
+  const chosen = run.plan().settings;
+  const [attack] = run.challenge.counterattacks.filter(({ settings }) => settings.length === chosen.length && settings.every(one => chosen.includes(one)));
+  run.ask('run', attack).then(whole => run.ask('story', attack, attack.untilNanos).then(({ story }) => {
+    const film = new Film(whole.film, 0);
+    const ends = film.faults.map(fault => fault.untilNanos).filter(nanos => nanos < attack.untilNanos);
+    const stops = Array.from(new Set([...attack.actions.map(one => one.atNanos), ...ends, attack.untilNanos]), nanos => nanos - 1).sort((a, b) => a - b);
+    const steps = [{ film: 0, from: stops[0], to: stops[0], term: 'Your setting stops your attack. Watch this one.', say: 'The cluster keeps your setting.' },
+      ...stops.slice(1).map((to, i) => ({ film: 0, from: stops[i], to, say: happenings(film, stops[i], to) }))];
+    const screen = new LessonScreen(parent, [film], { title: run.challenge.title, steps, links: [], moved: () => {}, leave: () => screen.close(),
+      summary: (story[story.length - 1]?.text ?? 'So this attack reaches the goal.') + ' Try other settings.' });
+    screen.show(0);
+  })).catch(failure => run.fail(failure));
+}

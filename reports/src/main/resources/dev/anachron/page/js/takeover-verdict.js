@@ -1,106 +1,104 @@
 // The promises so far, the story of a broken one, and the settings that might withstand the reader's actions.
-(function () {
-  'use strict';
+import { button, sketch } from './elements.js';
+import { secondsText } from './film.js';
+import { TakeOver } from './takeover.js';
 
-  const { sketch, sketchButton: button } = Anachron;
+const NAMED_AT_MOST = 2;
+const HEADINGS = [['invalid', '✕ Broken: '], ['unknown', '? Undecided: '], ['valid', '✓ Hold so far: ']];
 
-  const NAMED_AT_MOST = 2;
-  const HEADINGS = [['invalid', '✕ Broken: '], ['unknown', '? Undecided: '], ['valid', '✓ Hold so far: ']];
+/**
+ * @param {string} status
+ * @param {string} heading
+ * @param {!TakenMoment} moment
+ * @return {?Sketch}
+ */
+function promises(status, heading, moment) {
+  const some = moment.promises.filter(one => one.status === status);
+  const more = some.length > NAMED_AT_MOST ? ` and ${some.length - NAMED_AT_MOST} more` : '';
+  return some.length === 0 ? null : sketch('details', { class: status }, [
+    sketch('summary', {}, heading + some.slice(0, NAMED_AT_MOST).map(one => one.name).join(', ') + more),
+    ...some.map(one => sketch('p', { key: one.name, class: 'note' }, one.name + ': ' + one.meaning))]);
+}
 
-  /**
-   * @param {string} status
-   * @param {string} heading
-   * @param {!TakenMoment} moment
-   * @return {?Sketch}
-   */
-  function promises(status, heading, moment) {
-    const some = moment.promises.filter(one => one.status === status);
-    const more = some.length > NAMED_AT_MOST ? ` and ${some.length - NAMED_AT_MOST} more` : '';
-    return some.length === 0 ? null : sketch('details', { class: status }, [
-      sketch('summary', {}, heading + some.slice(0, NAMED_AT_MOST).map(one => one.name).join(', ') + more),
-      ...some.map(one => sketch('p', { key: one.name, class: 'note' }, one.name + ': ' + one.meaning))]);
+/**
+ * @param {!TakeOver} run
+ * @param {!SettingChoice} setting
+ * @param {string} first its value in the scenario as it was opened
+ * @return {!Sketch}
+ */
+function choice(run, setting, first) {
+  const own = run.plan().settings.find(one => one.startsWith(setting.path + '='))?.slice(setting.path.length + 1);
+  const values = setting.values.map(value => (value === first ? '' : value));
+  return sketch('label', { key: setting.path, title: setting.meaning }, [
+    sketch('span', {}, setting.path.replace(/^(cluster\.settings|cluster|clients)\./, '').replace('.', ': ')),
+    sketch('select', { key: 'select', 'data-path': setting.path, onchange: event => run.set(setting.path, event.target.value) },
+      (values.includes('') ? values : ['', ...values])
+        .map(value => sketch('option', { key: value, value, selected: value === (own ?? '') }, value || first || 'default'))),
+    run.challenge && sketch('small', {}, setting.meaning)]);
+}
+
+export class VerdictPanel {
+  /** @param {!TakeOver} run */
+  constructor(run) {
+    this.run = run;
+    const changed = run.plan().settings.map(one => one.split('=')[0]);
+    /** @type {!Map<string, string>} */
+    this.first = new Map(run.shown.run.settings.filter(one => !changed.includes(one.path)).map(one => [one.path, one.value]));
+    /** A setting stays in its place when the reader changes it. */
+    this.main = new Set(run.shown.run.settings.filter(one => one.main).map(one => one.path));
   }
 
-  /**
-   * @param {!Anachron.TakeOver} run
-   * @param {!SettingChoice} setting
-   * @param {string} first its value in the scenario as it was opened
-   * @return {!Sketch}
-   */
-  function choice(run, setting, first) {
-    const own = run.plan().settings.find(one => one.startsWith(setting.path + '='))?.slice(setting.path.length + 1);
-    const values = setting.values.map(value => (value === first ? '' : value));
-    return sketch('label', { key: setting.path, title: setting.meaning }, [
-      sketch('span', {}, setting.path.replace(/^(cluster\.settings|cluster|clients)\./, '').replace('.', ': ')),
-      sketch('select', { key: 'select', 'data-path': setting.path, onchange: event => run.set(setting.path, event.target.value) },
-        (values.includes('') ? values : ['', ...values])
-          .map(value => sketch('option', { key: value, value, selected: value === (own ?? '') }, value || first || 'default'))),
-      run.challenge && sketch('small', {}, setting.meaning)]);
+  /** @return {!Sketch} */
+  verdict() {
+    const run = this.run;
+    const moment = run.moment();
+    const old = moment === null || run.judged.plan !== run.plan() || !(run.isJudged() || run.stage.playing);
+    const broken = moment?.promises.find(one => one.status === 'invalid');
+    const title = moment === null ? 'Checking …' : `Promises up to ${secondsText(moment.atNanos)}` + (old ? ' (old; checking …)' : '');
+    return sketch('div', { key: 'so-far', class: 'so-far' + (old ? ' old' : '') }, [
+      sketch('div', { class: 'heading' }, [sketch('h3', {}, title), broken ? button('Why?', () => run.explain(), { title: broken.reason }) : null]),
+      sketch('div', { role: 'status' }, moment === null ? [] : [
+        ...HEADINGS.map(([status, heading]) => promises(status, heading, /** @type {!TakenMoment} */ (moment))),
+        moment.promises.length === 0 ? sketch('p', {}, moment.failed ? 'No verdict.' : 'Nothing has tested a promise yet.') : null])]);
   }
 
-  Anachron.VerdictPanel = class {
-    /** @param {!Anachron.TakeOver} run */
-    constructor(run) {
-      this.run = run;
-      const changed = run.plan().settings.map(one => one.split('=')[0]);
-      /** @type {!Map<string, string>} */
-      this.first = new Map(run.shown.run.settings.filter(one => !changed.includes(one.path)).map(one => [one.path, one.value]));
-      /** A setting stays in its place when the reader changes it. */
-      this.main = new Set(run.shown.run.settings.filter(one => one.main).map(one => one.path));
+  /** @return {?Sketch} it takes the place of the actions, since it stays while the reader goes back through it */
+  story() {
+    const run = this.run;
+    if (run.explained === null || run.explained.plan !== run.plan()) {
+      return null;
     }
+    const { story, promises: all, atNanos } = run.explained.moment;
+    const broken = all.find(one => one.status === 'invalid');
+    const close = () => {
+      run.explained = null;
+      run.go(atNanos);
+    };
+    return !broken ? null : sketch('div', { class: 'explained' }, [
+      sketch('div', { class: 'heading' }, [sketch('h3', {}, `Why ${broken.name} broke`), button('Close', close)]),
+      sketch('ol', {}, story.map((step, key) => sketch('li', { key }, [
+        button(secondsText(step.atNanos), () => run.go(step.atNanos), { class: 'when', title: 'Go to this moment' }),
+        sketch('span', {}, step.text)]))),
+      sketch('p', { class: 'note' }, broken.reason)]);
+  }
 
-    /** @return {!Sketch} */
-    verdict() {
-      const run = this.run;
-      const moment = run.moment();
-      const old = moment === null || run.judged.plan !== run.plan() || !(run.isJudged() || run.stage.playing);
-      const broken = moment?.promises.find(one => one.status === 'invalid');
-      const title = moment === null ? 'Checking …' : `Promises up to ${Anachron.seconds(moment.atNanos)}` + (old ? ' (old; checking …)' : '');
-      return sketch('div', { key: 'so-far', class: 'so-far' + (old ? ' old' : '') }, [
-        sketch('div', { class: 'heading' }, [sketch('h3', {}, title), broken ? button('Why?', () => run.explain(), { title: broken.reason }) : null]),
-        sketch('div', { role: 'status' }, moment === null ? [] : [
-          ...HEADINGS.map(([status, heading]) => promises(status, heading, /** @type {!TakenMoment} */ (moment))),
-          moment.promises.length === 0 ? sketch('p', {}, moment.failed ? 'No verdict.' : 'Nothing has tested a promise yet.') : null])]);
+  /** @return {?Sketch} how far the exercise is solved */
+  progress() {
+    const run = this.run;
+    let result = run.isReached() ? run.reached.result : run.judged?.plan === run.plan() ? run.moment()?.result : null;
+    if (run.plan().settings.length > 0) {
+      result = run.defended?.plan === run.plan() ? run.defended.result : null;
     }
+    return run.challenge && sketch('p', { class: 'progress', role: 'status', 'data-state': result?.state ?? '' }, result?.sentence ?? 'Checking …');
+  }
 
-    /** @return {?Sketch} it takes the place of the actions, since it stays while the reader goes back through it */
-    story() {
-      const run = this.run;
-      if (run.explained === null || run.explained.plan !== run.plan()) {
-        return null;
-      }
-      const { story, promises: all, atNanos } = run.explained.moment;
-      const broken = all.find(one => one.status === 'invalid');
-      const close = () => {
-        run.explained = null;
-        run.go(atNanos);
-      };
-      return !broken ? null : sketch('div', { class: 'explained' }, [
-        sketch('div', { class: 'heading' }, [sketch('h3', {}, `Why ${broken.name} broke`), button('Close', close)]),
-        sketch('ol', {}, story.map((step, key) => sketch('li', { key }, [
-          button(Anachron.seconds(step.atNanos), () => run.go(step.atNanos), { class: 'when', title: 'Go to this moment' }),
-          sketch('span', {}, step.text)]))),
-        sketch('p', { class: 'note' }, broken.reason)]);
-    }
-
-    /** @return {?Sketch} how far the exercise is solved */
-    progress() {
-      const run = this.run;
-      let result = run.isReached() ? run.reached.result : run.judged?.plan === run.plan() ? run.moment()?.result : null;
-      if (run.plan().settings.length > 0) {
-        result = run.defended?.plan === run.plan() ? run.defended.result : null;
-      }
-      return run.challenge && sketch('p', { class: 'progress', role: 'status', 'data-state': result?.state ?? '' }, result?.sentence ?? 'Checking …');
-    }
-
-    /** @return {?Sketch} */
-    settings() {
-      const run = this.run;
-      const all = run.challenge === null || run.isReached() ? run.shown.run.settings : [];
-      const [main, others] = [true, false].map(wanted => all.filter(one => this.main.has(one.path) === wanted)
-        .map(one => choice(run, one, this.first.get(one.path) ?? '')));
-      return all.length === 0 ? null : sketch('div', { class: 'settings' }, [sketch('h3', {}, 'Settings'), ...main,
-        others.length === 0 ? null : sketch('details', { key: 'others' }, [sketch('summary', {}, 'More settings'), ...others])]);
-    }
-  };
-}());
+  /** @return {?Sketch} */
+  settings() {
+    const run = this.run;
+    const all = run.challenge === null || run.isReached() ? run.shown.run.settings : [];
+    const [main, others] = [true, false].map(wanted => all.filter(one => this.main.has(one.path) === wanted)
+      .map(one => choice(run, one, this.first.get(one.path) ?? '')));
+    return all.length === 0 ? null : sketch('div', { class: 'settings' }, [sketch('h3', {}, 'Settings'), ...main,
+      others.length === 0 ? null : sketch('details', { key: 'others' }, [sketch('summary', {}, 'More settings'), ...others])]);
+  }
+}

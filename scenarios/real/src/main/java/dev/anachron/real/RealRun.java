@@ -8,7 +8,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.SteppedRun;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.program.DaemonThreads;
+import dev.anachron.program.process.DaemonThreads;
 import dev.anachron.real.process.ServerProcess;
 import dev.anachron.real.system.RealCluster;
 import dev.anachron.real.system.ServerClient;
@@ -20,6 +20,9 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceStore;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
@@ -36,7 +39,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** One run on started servers. The simulator's own clients and faults act, and what happens to a gateway happens to its server. */
 final class RealRun implements Observer {

@@ -11,10 +11,12 @@ import dev.anachron.result.StoredResult;
 import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression;
 import dev.anachron.run.replay.Replay;
-import java.nio.file.Path;
-import java.util.List;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+
+import java.nio.file.Path;
+import java.util.List;
 
 /** {@code anachron replay}: repeats a run and compares the results. */
 @Command(name = "replay", description = "Repeats the run of a result and compares the hashes.")
@@ -31,7 +33,7 @@ public final class ReplayCommand extends Subcommand {
             terminal.err()
                     .println("anachron: warning: Anachron " + stored.version()
                             + " made this result, this is " + Version.text()
-                            + "; a difference may come from that");
+                            + "; a difference may come from that; " + TestText.UPGRADING);
         }
         for (JarChecksum jar : stored.jars()) {
             if (!OwnProtocols.jars().contains(jar)) {

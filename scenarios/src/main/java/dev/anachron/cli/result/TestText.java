@@ -19,6 +19,8 @@ import java.util.List;
 
 /** Prints the results of tests, and converts them for build servers. */
 final class TestText {
+    static final String UPGRADING = "see 'Upgrading' in the manual";
+
     private final Terminal terminal;
 
     TestText(Terminal terminal) {
@@ -41,12 +43,16 @@ final class TestText {
         if (results.broken().isEmpty()) {
             if (!results.version().equals(Version.text())) {
                 line("  Anachron " + results.version() + " kept it, this is " + Version.text()
-                        + ".");
+                        + "; " + UPGRADING + ".");
             }
             line("  If that is as it should be, keep what comes out now:");
             Path folder = results.folder();
-            line("    anachron run "
-                    + Shell.quoted(folder.resolve("scenario.yaml").toString())
+            line(Shell.command(
+                            "    anachron run "
+                                    + Shell.quoted(
+                                            folder.resolve("scenario.yaml").toString()),
+                            List.of(),
+                            List.of())
                     + " --no-report --out RESULT");
             line("    anachron export-test RESULT --out " + Shell.quoted(folder.toString()));
         }
@@ -69,7 +75,7 @@ final class TestText {
 
     private void details(Compared one) {
         one.parting().ifPresent(new Partings(terminal, "then", "now")::print);
-        one.corrections().forEach(correction -> line("    " + correction));
+
         one.verdicts().forEach(changed -> line("    " + sentence(changed)));
         one.numbers().forEach(changed -> line("    " + sentence(changed)));
     }

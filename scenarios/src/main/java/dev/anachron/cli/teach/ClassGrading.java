@@ -90,6 +90,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Xmx400m",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.anachron.cli.Main",

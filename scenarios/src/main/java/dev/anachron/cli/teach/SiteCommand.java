@@ -18,7 +18,7 @@ import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
-import dev.anachron.program.DaemonThreads;
+import dev.anachron.program.process.DaemonThreads;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Embedded;

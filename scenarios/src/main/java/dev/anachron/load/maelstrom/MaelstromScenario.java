@@ -7,7 +7,7 @@ import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.TreeWriter;
-import dev.anachron.program.MaelstromWorkload;
+import dev.anachron.program.maelstrom.MaelstromWorkload;
 
 import java.util.ArrayList;
 import java.util.List;

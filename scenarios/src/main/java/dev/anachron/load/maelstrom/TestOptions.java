@@ -1,6 +1,6 @@
 package dev.anachron.load.maelstrom;
 
-import dev.anachron.program.MaelstromWorkload;
+import dev.anachron.program.maelstrom.MaelstromWorkload;
 
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.anachron.run.bounded;
 
-import dev.anachron.program.DaemonThreads;
+import dev.anachron.program.process.DaemonThreads;
 
 import java.util.Objects;
 import java.util.Optional;

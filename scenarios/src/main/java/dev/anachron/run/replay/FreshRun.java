@@ -8,7 +8,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.plugin.OwnProtocols;
-import dev.anachron.program.TemporaryFolders;
+import dev.anachron.program.process.TemporaryFolders;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.JsonLines;
 import dev.anachron.result.TraceLines;

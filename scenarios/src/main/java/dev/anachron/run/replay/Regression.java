@@ -20,9 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Repeats the runs of a kept test or a result, and compares events and verdicts. */
 public final class Regression {
+    /** Results store their numbers rounded. */
+    private static final double ROUNDING = 1e-3;
+
     private Regression() {}
 
     /**
@@ -31,7 +36,6 @@ public final class Regression {
      * @param run whether every event and every number of draws is equal
      * @param parting the first different event; also empty if only draws differ
      * @param verdicts the changed verdicts
-     * @param corrections the corrections of Anachron that changed the run, a sentence for each
      * @param numbers the measures that differ although the run is the same; they do not fail a kept test
      */
     public record Compared(
@@ -39,7 +43,7 @@ public final class Regression {
             boolean run,
             Optional<TraceDivergence> parting,
             List<Changed> verdicts,
-            List<String> corrections,
+
             List<Changed> numbers) {
         public boolean same() {
             return run && verdicts.isEmpty();
@@ -115,16 +119,36 @@ public final class Regression {
                 same,
                 parting,
                 changed(variant, now.verdicts()),
-                same ? List.of() : corrections(now, parting),
-                same ? MeasureCorrections.of(stored, variant, now) : List.of());
+                same ? numbers(stored, variant, now) : List.of());
     }
 
-    private static List<String> corrections(Judged now, Optional<TraceDivergence> parting) {
-        List<String> all = new ArrayList<>(Corrections.of(now.run(), parting));
-        all.addAll(SystemCorrections.of(now.variant().setup()));
-        all.addAll(SystemCorrections.afterFaults(
-                now.variant().setup(), now.dossier().timeline(), parting));
-        return all;
+    /** The stored numbers that the same events no longer give. */
+    private static List<Changed> numbers(
+            StoredResult stored, StoredResult.Variant variant, Judged now)
+            throws DamagedResultException {
+        SortedMap<String, Changed> changed = new TreeMap<>();
+        Map<String, String> expected = new TreeMap<>();
+        now.expectations()
+                .forEach(met -> expected.put(met.expectation().subject(), met.measured()));
+        variant.numbers()
+                .forEach((measure, then) -> changed.put(
+                        measure,
+                        new Changed(measure, then, expected.getOrDefault(measure, then), "")));
+        stored.figures(variant).forEach((measure, then) -> {
+            Judged.Measured measured = now.measured(measure);
+            if (!(Math.abs(measured.value() - then) < ROUNDING)) {
+                changed.put(
+                        measure,
+                        new Changed(
+                                measure,
+                                Judgement.number(then, measured.unit()),
+                                Judgement.number(measured.value(), measured.unit()),
+                                ""));
+            }
+        });
+        return changed.values().stream()
+                .filter(one -> !one.then().equals(one.now()))
+                .toList();
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */

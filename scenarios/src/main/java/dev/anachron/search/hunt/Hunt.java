@@ -15,12 +15,14 @@ import dev.anachron.spi.StepRule;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.trace.BrokenRule;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for a run in which a cluster breaks a promise, stalls or throws an exception. The same scenario, seed and number of
@@ -48,6 +50,11 @@ public final class Hunt {
 
         /** Is asked before each run on this machine. */
         default boolean goesOn() {
+            return true;
+        }
+
+        /** Whether a round goes on beyond its runs after a broken rule, to break a promise. */
+        default boolean pursuesRules() {
             return true;
         }
 

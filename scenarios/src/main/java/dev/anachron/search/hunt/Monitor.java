@@ -17,6 +17,9 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,12 +28,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /** Judges a run while it goes on, and ends it at its first violation or when the cluster has recovered. */
 final class Monitor implements Observer {
 
-    final Recovery recovery;
+    final LivenessWatch recovery;
 
     private final Subject subject;
     private final Shards shards;
@@ -68,7 +70,7 @@ final class Monitor implements Observer {
         this.coverage = coverage;
         this.checksSteps = FailureMode.BENIGN.containsAll(RequiredPromises.failures(setup));
         this.nodes = setup.cluster().nodes();
-        this.recovery = new Recovery(setup, demanded, subject.quietNanos());
+        this.recovery = new LivenessWatch(setup, demanded, subject.quietNanos());
         this.state = new ClusterState(nodes);
         this.byMessages = !subject.calibration.vocabulary.cues().contains(Cue.APPEND);
         this.plannedNanos = LongStream.concat(

@@ -26,6 +26,9 @@ import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Storm;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +37,6 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs set-ups, and says what went wrong in them. Several threads may use it. The overseer hears of each event. */
 record Oracle(Subject subject, LongConsumer overseer) {
@@ -93,7 +95,7 @@ record Oracle(Subject subject, LongConsumer overseer) {
      * 4.2.3). Nodes that stay away may be all that is left of the members. Clients with a script stop asking. A protocol for TCP need
      * not recover from what TCP prevents. */
     private static boolean mustRecover(Setup setup) {
-        long away = setup.faults().stream().filter(Recovery::isForGood).count();
+        long away = setup.faults().stream().filter(LivenessWatch::isForGood).count();
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
@@ -190,7 +192,7 @@ record Oracle(Subject subject, LongConsumer overseer) {
     }
 
     /** Whether all is healed, and the last reads come late enough. The checker allows a second, and long time-outs need more. */
-    private boolean hasSettled(Dossier run, Recovery recovery) {
+    private boolean hasSettled(Dossier run, LivenessWatch recovery) {
         long lastNanos = run.history().operations().stream()
                 .filter(one -> !one.isRead())
                 .mapToLong(Operation::invokedNanos)

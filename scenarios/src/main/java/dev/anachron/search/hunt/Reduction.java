@@ -135,7 +135,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
         List<FaultType> kinds =
                 first.faults().stream().map(planned -> planned.fault().type()).toList();
         List<Fault> forGood = first.faults().stream()
-                .filter(Recovery::isForGood)
+                .filter(LivenessWatch::isForGood)
                 .map(PlannedFault::fault)
                 .toList();
         boolean stall = isOfLiveness();
@@ -148,7 +148,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                 && setup.faults().stream()
                         .allMatch(planned -> kinds.contains(planned.fault().type())
                                 && (!stall
-                                        || !Recovery.isForGood(planned)
+                                        || !LivenessWatch.isForGood(planned)
                                         || forGood.contains(planned.fault())));
     }
 

@@ -9,6 +9,9 @@ import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,9 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The runs of one round. */
 final class RoundRunner {
@@ -70,9 +71,9 @@ final class RoundRunner {
      * Runs the round.
      *
      * @param goesOn is asked before each run
-     * @param seen hears of each failed run at once
+     * @param watcher hears of each failed run at once
      */
-    Round.Result run(BooleanSupplier goesOn, Consumer<FailedRun> seen) {
+    Round.Result run(BooleanSupplier goesOn, Hunt.Watcher watcher) {
         boolean all = subject.scope.all();
         long runs = round.runs();
         while (statistics.runs() < runs && (failedRuns.isEmpty() || all) && goesOn.getAsBoolean()) {
@@ -81,12 +82,13 @@ final class RoundRunner {
                 continue;
             }
             if (failedRun.symptom().kind() != Symptom.Kind.RULE
-                    || !subject.scope.promises().isEmpty()) {
+                    || !subject.scope.promises().isEmpty()
+                    || !watcher.pursuesRules()) {
                 failedRuns.add(failedRun);
-                seen.accept(failedRun);
+                watcher.seen(failedRun);
             } else if (all || brokenRules.isEmpty()) {
                 brokenRules.add(failedRun);
-                seen.accept(failedRun);
+                watcher.seen(failedRun);
                 runs = all ? runs : statistics.runs() + RUNS_AFTER_RULE;
             }
         }
@@ -118,7 +120,10 @@ final class RoundRunner {
             if (configuration == null || statistics.runs() < FRESH_RUNS || random.chance(0.4)) {
                 configuration = Configuration.draw(subject, random);
             }
-            return new FaultSampler(configuration, coverage.vocabulary, random).fresh();
+            FaultSampler sampler = new FaultSampler(configuration, coverage.vocabulary, random);
+            return subject.scope.all() && Dethroning.isPossible(sampler) && random.chance(0.2)
+                    ? Dethroning.draw(configuration, random)
+                    : sampler.fresh();
         }
         FaultSampler sampler =
                 new FaultSampler(rare.experiment.configuration(), coverage.vocabulary, random);

@@ -54,7 +54,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
                     () -> !over
                             && System.nanoTime() - begunNanos < round.nanos()
                             && watcher.goesOn(),
-                    watcher::seen);
+                    watcher);
         } finally {
             running.remove(round.index());
         }

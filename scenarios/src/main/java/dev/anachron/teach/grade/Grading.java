@@ -48,7 +48,7 @@ public final class Grading {
     private static final RunLimits LIMITS = RunLimits.ofEvents(5_000_000);
 
     /** The real time for shrinking and telling the first failure. No point depends on it. */
-    private static final int HINT_SECONDS = 25;
+    static final int HINT_SECONDS = 25;
 
     private final Lab lab;
     private final String student;
@@ -227,7 +227,12 @@ public final class Grading {
                     new ThisMachine(),
                     null,
                     jobs,
-                    new Hunt.Watcher() {});
+                    new Hunt.Watcher() {
+                        @Override
+                        public boolean pursuesRules() {
+                            return false;
+                        }
+                    });
             if (!result.failedRuns().isEmpty()) {
                 return new TaskFailure.Hunted(hunt, result.failedRuns().get(0), jobs);
             } else if (!result.doubts().isEmpty()) {

@@ -6,6 +6,7 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
@@ -73,7 +74,7 @@ sealed interface TaskFailure {
      */
     record Unmet(String cause, String promise, Draft draft, long events) implements TaskFailure {
         /** All smaller scenarios together get about this many. */
-        private static final long EVENTS = 300_000;
+        private static final long EVENTS = 200_000;
 
         Unmet(FailureCause why, Loaded loaded) {
             this(
@@ -96,7 +97,7 @@ sealed interface TaskFailure {
             }
             Shrink.Budget budget = new Shrink.Budget(
                     (int) Math.min(6 * SMALLER, EVENTS / Math.max(1, events)),
-                    Long.MAX_VALUE / 2,
+                    SimTime.seconds(Grading.HINT_SECONDS / 2),
                     jobs(whole.judged().variant().setup()));
             Draft smallest = Draft.of(Shrink.of(
                             whole.loaded(),
@@ -112,7 +113,7 @@ sealed interface TaskFailure {
                                             .cluster()
                                             .nodes()))
                     .yaml());
-            Specimen told = Specimen.told(named(smallest), promise, stores);
+            Specimen told = Specimen.of(named(smallest), stores);
             return new Grade.Hint(story(told, told.finding(promise)), told);
         }
     }
@@ -133,7 +134,11 @@ sealed interface TaskFailure {
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             String promise = run.symptom().promise();
             Draft smallest = named(hunt.smallest(run, tries(promise), jobs, (runs, found) -> {}));
-            Specimen told = hunt.told(run, smallest, stores).orElse(null);
+            // Blaming faults would take many more runs.
+            Specimen told = List.of(Symptom.Kind.RULE, Symptom.Kind.VIOLATION)
+                            .contains(run.symptom().kind())
+                    ? Specimen.of(smallest, stores)
+                    : hunt.told(run, smallest, stores).orElse(null);
             if (told == null) {
                 return new Plain(cause()).hint(stores);
             }

@@ -140,10 +140,9 @@ lessons:
         hint: The store must notice that neither version has seen the other.
         solution: { cluster.settings.versions: dotted }
     questions:
-      - ask: Which R and W for a bank account, likes, a cart and a profile?
+      - ask: Can a bank account do without one order of all changes? Can a cart?
         answer: >-
-          No quorum is enough for the account, since paying in is a read and a write. It needs one order of
-          all changes. The same is true of a cart, unless its versions are merged.
+          The account cannot, since paying in is a read and a write. A cart can, if its versions are merged.
         run: use-cases
         variant: quorums
 
@@ -260,7 +259,7 @@ lessons:
     questions:
       - ask: How does Raft work?
         answer: >-
-          A majority elects a leader for a term. The leader puts commands into its log, and one is committed
+          A majority elects a leader for a term. The leader puts commands into its log, and one of its own term is committed
           when a majority has it. Servers vote only for candidates whose log is not behind theirs, so that
           no leader lacks what was committed.
         run: log-rules

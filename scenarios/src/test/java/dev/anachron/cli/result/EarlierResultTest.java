@@ -3,16 +3,18 @@ package dev.anachron.cli.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Objects;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** What {@code run} and {@code replay} say about a result that is there already. */
 @Tag("slow")
@@ -91,6 +93,7 @@ class EarlierResultTest {
                 Files.readString(stored)
                         .replaceFirst("(?s)for: 1us.*?n2\\s*]\\s*]", "restart: n1"));
         assertThat(Ran.of("replay", result().toString()).out())
-                .contains("restart n1 at 400ms now restarts running nodes, too");
+                .contains("another run from")
+                .doesNotContain("releases");
     }
 }

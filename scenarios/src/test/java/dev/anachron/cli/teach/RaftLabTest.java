@@ -11,13 +11,7 @@ import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.store.TraceStores;
 import dev.anachron.teach.grade.Grade;
 import dev.anachron.teach.grade.Grading;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -25,6 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The Raft lab, with solutions in three languages. {@code -Danachron.students=20} grades them under more names. */
 class RaftLabTest {
@@ -100,24 +103,131 @@ class RaftLabTest {
                 .contains(cause, "in onTimer (Raft.java:");
     }
 
-    /** Prints the story of each. */
-    @Test
+    @ParameterizedTest
     @Tag("long")
+    @CsvSource({"mistakes.txt, 1", "later-mistakes.txt, 1", "variations.txt, 10"})
     @EnabledIfSystemProperty(named = "anachron.mistakes", matches = ".+")
-    void atMostOnePlantedMistakeGetsAllPoints() throws Exception {
-        List<String> missed = new ArrayList<>();
-        for (String row : Files.readAllLines(SOLUTIONS.resolve("mistakes.txt"))) {
-            String[] cells = row.split(" \\| ", -1);
-            if (!row.startsWith("#") && cells[0].matches(System.getProperty("anachron.mistakes"))) {
-                assertThat(SOLUTIONS.resolve("raft.py")).content().containsOnlyOnce(cells[1]);
-                String story = firstFailure(python(text -> text.replace(cells[1], cells[2])));
-                System.out.println("## " + cells[0] + ": " + story);
-                if (story.isEmpty()) {
-                    missed.add(cells[0]);
+    void mistakesLosePointsAndVariationsNone(String file, int passing) throws Exception {
+        Lab lab = LabReader.read(LAB.resolve("lab.yaml"));
+        List<String> passed = new ArrayList<>();
+        for (String row : Files.readAllLines(SOLUTIONS.resolve(file))) {
+            String name = row.split(" \\| ", -1)[0];
+            if (!row.startsWith("#")
+                    && (file + " " + name).matches(System.getProperty("anachron.mistakes"))) {
+                OwnProtocols own = OwnProtocols.from(List.of(changed(file, name)));
+                try (own;
+                        TraceStores stores = TraceStores.temporary()) {
+                    Grading.of(lab, "ann", stores, mark -> {
+                        if (!mark.solved()) {
+                            throw new CancellationException(
+                                    mark.task().title() + ": " + mark.cause());
+                        }
+                    });
+                    passed.add(name);
+                    System.out.println("## " + name + ": all points");
+                } catch (CancellationException lost) {
+                    System.out.println("## " + name + ": " + lost.getMessage());
+                    assertThat(file).as(name).endsWith("mistakes.txt");
                 }
             }
         }
-        assertThat(missed).hasSizeLessThan(2);
+        assertThat(passed).hasSizeLessThanOrEqualTo(passing);
+    }
+
+    private Path changed(String file, String name) throws IOException {
+        String[] cells = Files.readAllLines(SOLUTIONS.resolve(file)).stream()
+                .filter(row -> row.startsWith(name))
+                .findFirst()
+                .orElseThrow()
+                .replace("\\n", "\n")
+                .split(" \\| ", -1);
+        return python(text -> {
+            String code = text;
+            for (int i = 1; i < cells.length; i += 2) {
+                assertThat(code).containsOnlyOnce(cells[i]);
+                code = code.replace(cells[i], cells[i + 1]);
+            }
+            return code;
+        });
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({
+        "counts replies of an old term, 2c, a quorum is 3 of 5",
+        "counts votes of an old term, 1c, a quorum is 3 of 5",
+        "truncates at each append, 2b, which it had acknowledged",
+        "forgets the last term, 5c, election-restriction is broken"
+    })
+    @Sample.Rows({1, 4})
+    void aClassicMistakeIsNamed(String mistake, String task, String cause) throws Exception {
+        assertThat(grade(changed("mistakes.txt", mistake), "ann", "--task", task)
+                        .out())
+                .contains("\n0 of 5 points", cause);
+    }
+
+    @Test
+    @Tag("long")
+    void aFixedLeaderIsToldThatNoOtherWasElected() throws Exception {
+        assertThat(grade(
+                                python(text -> text.replace(
+                                        "set_timer(\"timer\", random",
+                                        "self.me == 'n1' and set_timer(\"timer\", random")),
+                                "ann",
+                                "--task",
+                                "2a")
+                        .out())
+                .contains("No new leader was elected after the leader was cut off");
+    }
+
+    @Test
+    @Tag("long")
+    void factsWithoutRaftEarnNothing() throws Exception {
+        assertThat(grade(
+                                joined(
+                                        "not-raft.py",
+                                        text -> text,
+                                        LAB.resolve("python/raft.py"),
+                                        "# Plumbing"),
+                                "ann")
+                        .out())
+                .contains("\n0 of 100 points", "has no services", "by messages");
+        assertThat(grade(changed("later-mistakes.txt", "answers writes"), "ann", "--task", "2a")
+                        .out())
+                .contains("which is in no committed entry");
+    }
+
+    @Test
+    @Tag("long")
+    void noVariableSurvivesACrash() throws Exception {
+        assertThat(grade(
+                                python(
+                                        text -> "starts = []\n"
+                                                + text.replace(
+                                                        "self.log = {}",
+                                                        "self.log = {}; starts.append(me); assert starts == [me]")),
+                                "ann",
+                                "--task",
+                                "3a")
+                        .out())
+                .contains("10 of 10 points");
+    }
+
+    @Test
+    @Tag("long")
+    void aSolutionThatWaitsByItselfStillGetsItsPoints() throws Exception {
+        assertThat(grade(
+                                joined(
+                                        "raft.py",
+                                        text -> text,
+                                        SOLUTIONS.resolve("plumbing-with-select.py"),
+                                        "# Plumbing"),
+                                "ann",
+                                "--task",
+                                "3a")
+                        .out())
+                .contains("10 of 10 points")
+                .doesNotContain("chance");
     }
 
     private void assertAllPoints(Path solution) throws IOException {
@@ -149,16 +259,19 @@ class RaftLabTest {
         return copy.resolve("lab.yaml");
     }
 
-    private Ran grade(Path code, String student) throws IOException {
-        return Ran.of(
-                "grade",
-                lab().toString(),
-                "--with",
-                code.toString(),
-                "--student",
-                student,
-                "--out",
-                folder.resolve("out").toString());
+    private Ran grade(Path code, String student, String... more) throws IOException {
+        return Ran.of(Stream.concat(
+                        Stream.of(
+                                "grade",
+                                lab().toString(),
+                                "--with",
+                                code.toString(),
+                                "--student",
+                                student,
+                                "--out",
+                                folder.resolve("out").toString()),
+                        Stream.of(more))
+                .toArray(String[]::new));
     }
 
     /** The first failed task with its hint; empty if there is none. */

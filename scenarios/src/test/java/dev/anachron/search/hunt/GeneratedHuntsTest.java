@@ -8,12 +8,14 @@ import dev.anachron.load.Draft;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
-import java.util.Objects;
-import java.util.stream.IntStream;
+
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500} tries more of them. */
 @Tag("slow")
@@ -41,7 +43,7 @@ class GeneratedHuntsTest {
             assertThat(new ExperimentReader(subject).setup(experiment)).contains(whole);
         }
         for (FailedRun found : new RoundRunner(subject, Round.of(1, 0, 3, Long.MAX_VALUE))
-                .run(() -> true, seen -> {})
+                .run(() -> true, new Hunt.Watcher() {})
                 .failedRuns()) {
             Scenario again = Draft.of(found.yaml()).load().scenario();
             Symptom symptom = new Oracle(subject)

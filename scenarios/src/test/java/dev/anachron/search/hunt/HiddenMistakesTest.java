@@ -124,7 +124,12 @@ class HiddenMistakesTest {
         Round.Result result = new RoundRunner(
                         new Subject(scenario("raft", "commit-old-term"), Scope.OPEN),
                         Round.of(1, 0, 50, Long.MAX_VALUE))
-                .run(() -> true, one -> seen.add(one.symptom().kind()));
+                .run(() -> true, new Hunt.Watcher() {
+                    @Override
+                    public void seen(FailedRun one) {
+                        seen.add(one.symptom().kind());
+                    }
+                });
 
         assertThat(seen).containsExactly(Symptom.Kind.RULE, Symptom.Kind.VIOLATION);
         assertThat(result.failedRuns())
@@ -313,8 +318,8 @@ class HiddenMistakesTest {
     void theTimeToRecoverBeginsWhenCopiesHaveBeenHandled(String fault, boolean overdue) {
         Draft faulty = scenario("zab", "")
                 .with("faults", "[{ at: 0ms, for: 1s, " + fault + ": { share: 80% } }]");
-        Recovery recovery =
-                new Recovery(faulty.setup().orElseThrow(), List.of(), SimTime.seconds(6));
+        LivenessWatch recovery =
+                new LivenessWatch(faulty.setup().orElseThrow(), List.of(), SimTime.seconds(6));
 
         recovery.faultChanged(SimTime.SECOND, 0, false);
         recovery.dequeued(SimTime.seconds(5), SimTime.SECOND);

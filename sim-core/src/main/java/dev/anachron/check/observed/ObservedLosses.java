@@ -29,14 +29,14 @@ import java.util.stream.Stream;
 
 /**
  * The acknowledged writes that reads lack and never show again. Such a write is lost if a strong read lacks it at a node that
- * {@linkplain Recovery#mustShow must show} it, or if the final reads at all nodes do.
+ * {@linkplain SettlingTimes#mustShow must show} it, or if the final reads at all nodes do.
  */
 public final class ObservedLosses {
 
     private final Dossier run;
     private final BitSet counted = new BitSet();
     private final List<Missing> lost = new ArrayList<>();
-    private @Nullable Recovery recovery;
+    private @Nullable SettlingTimes recovery;
 
     /** A write and a read that lacks it. Either may be a statement of a transaction. */
     public record Missing(Operation write, Operation read) {}
@@ -64,9 +64,9 @@ public final class ObservedLosses {
         return List.copyOf(lost);
     }
 
-    private Recovery recovery() {
+    private SettlingTimes recovery() {
         if (recovery == null) {
-            recovery = new Recovery(run);
+            recovery = new SettlingTimes(run);
         }
         return recovery;
     }
@@ -78,7 +78,7 @@ public final class ObservedLosses {
         for (ObservedRead read : object.reads()) {
             if (read.missed() > 0
                     && (faults
-                            || read.staleNanos() >= Recovery.OF_NODE_NANOS
+                            || read.staleNanos() >= SettlingTimes.OF_NODE_NANOS
                             || object.type() instanceof Counter)) {
                 return true;
             }
@@ -96,8 +96,8 @@ public final class ObservedLosses {
                 continue;
             }
             Object overwritten = object.type() instanceof Register ? first.id() : "";
-            boolean calm = recovery().isCalm(read, Recovery.OF_NODE_NANOS);
-            if (tried.add(List.of(Recovery.node(read), read.client(), overwritten, calm))) {
+            boolean calm = recovery().isCalm(read, SettlingTimes.OF_NODE_NANOS);
+            if (tried.add(List.of(SettlingTimes.node(read), read.client(), overwritten, calm))) {
                 List<Operation> missing =
                         missing(object, i, write -> recovery().mustShow(read, write));
                 if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
@@ -113,7 +113,7 @@ public final class ObservedLosses {
                 run.trace().shards().of(reads.get(0).read().command().key()).nodes());
         int from = reads.size();
         while (from > 0 && !unread.isEmpty()) {
-            unread.remove(Recovery.node(reads.get(--from).read()));
+            unread.remove(SettlingTimes.node(reads.get(--from).read()));
         }
         if (!unread.isEmpty() || from == reads.size()) {
             return;
@@ -125,7 +125,8 @@ public final class ObservedLosses {
                 .toList();
         if (!marked
                 && !last.stream()
-                        .allMatch(read -> recovery().isCalm(read, Recovery.OF_REPLICAS_NANOS))) {
+                        .allMatch(
+                                read -> recovery().isCalm(read, SettlingTimes.OF_REPLICAS_NANOS))) {
             return;
         }
         // Replicas that have not merged yet may each have a part of a sum.
@@ -165,15 +166,16 @@ public final class ObservedLosses {
     private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
         Map<NodeId, Long> own = new LinkedHashMap<>();
         counter.acknowledged()
-                .forEach(one -> own.merge(Recovery.node(one), Operations.delta(one), Long::sum));
+                .forEach(one ->
+                        own.merge(SettlingTimes.node(one), Operations.delta(one), Long::sum));
         return reads.stream().map(Operation::value).distinct().count() == 1
                 && !reads.stream()
                         .allMatch(read -> read.value()
-                                .equals(Value.of(own.getOrDefault(Recovery.node(read), 0L))));
+                                .equals(Value.of(own.getOrDefault(SettlingTimes.node(read), 0L))));
     }
 
     private static boolean isLongBefore(Operation write, Operation read) {
-        return read.invokedNanos() - write.returnedNanos() >= Recovery.OF_REPLICAS_NANOS;
+        return read.invokedNanos() - write.returnedNanos() >= SettlingTimes.OF_REPLICAS_NANOS;
     }
 
     /** A recorded history shows neither all nodes nor their recovery. */
@@ -233,7 +235,7 @@ public final class ObservedLosses {
             Operation write = last == null ? null : last.first();
             if (last != null
                     && write != null
-                    && (last.staleNanos() >= Recovery.OF_NODE_NANOS
+                    && (last.staleNanos() >= SettlingTimes.OF_NODE_NANOS
                             || recovery().crashedBetween(write, last.read()))) {
                 return Optional.of(new Missing(write, last.read()));
             }

@@ -126,6 +126,8 @@ record NodeWaits(StoryBuilder story) {
                 reason.why(),
                 peers,
                 obstacles > 0
+                        // Answers that came before the roll call are not in it.
+                        && time.fromNanos() == reason.atNanos()
                         && peers.stream()
                                 .allMatch(peer -> peer.fate() != Fate.LATE
                                         || !peer.isObstacle()

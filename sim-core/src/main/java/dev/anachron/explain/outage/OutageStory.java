@@ -15,6 +15,7 @@ import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
+import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Input;
@@ -119,8 +120,17 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 run.trace(),
                 run.timeline(),
                 Collections.singletonMap(operation.id(), operation.invokedNanos()),
-                (id, parts) -> found.add(
-                        new OutageClaim.TimeSpent(operation.returnedNanos(), operation, parts)));
+                (id, parts) -> {
+                    // Another client's request may have ended the wait, but its timer did not cause
+                    // it.
+                    if (parts.stream()
+                            .noneMatch(part -> part.kind() == Kind.TIMER
+                                    && !part.parties().contains(operation.client())
+                                    && !run.shard().nodes().containsAll(part.parties()))) {
+                        found.add(new OutageClaim.TimeSpent(
+                                operation.returnedNanos(), operation, parts));
+                    }
+                });
         return found.stream().filter(one -> operation.latencyNanos() > 0).findFirst();
     }
 

@@ -173,7 +173,10 @@ final class RollCalls {
         calls.forEach(call -> peers.merge(
                 call.sent.to(),
                 peer(call, refusals),
-                (one, later) -> later.fate().compareTo(one.fate()) > 0 ? later : one));
+                (one, later) -> later.fate().compareTo(one.fate()) > 0
+                                && (later.fate() != Fate.LATE || later.isObstacle())
+                        ? later
+                        : one));
         return List.copyOf(peers.values());
     }
 

@@ -155,7 +155,7 @@ record ConclusionSentences(Notation say) {
         return "The oldest answer of " + stalest.count() + " stale reads: " + client + " got "
                 + (found
                         ? Notation.answer(operation, null)
-                                + ", without a change that had been done "
+                                + ", without a change that had been done at least "
                         : "no value of " + key + ", which had been written ")
                 + SimTime.length(stalest.staleNanos()) + " before.";
     }

@@ -91,7 +91,7 @@ record ShardedTransactions(
     /** Each shard goes on from its most up-to-date log, as its next leader does (Raft, section 5.4.1). */
     @Override
     public FinalState finalState(List<Node> nodes) {
-        return Recovery.finalState(shards.all().stream()
+        return DecidedState.finalState(shards.all().stream()
                 .flatMap(shard -> nodes.stream()
                         .map(ReplicatedNode.class::cast)
                         .filter(node -> node.shard.equals(shard))

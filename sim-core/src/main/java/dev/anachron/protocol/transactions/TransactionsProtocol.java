@@ -19,8 +19,10 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** A database with transactions, as scenarios name it. */
 public final class TransactionsProtocol implements Protocol {
@@ -242,7 +244,7 @@ public final class TransactionsProtocol implements Protocol {
 
     @Override
     public FinalState finalState(List<Node> nodes) {
-        return Recovery.finalState(
+        return DecidedState.finalState(
                 nodes.stream().map(TransactionsNode.class::cast).toList());
     }
 }

@@ -29,7 +29,6 @@ steps:
   - ask: ann reads at the new primary. What does she get?
     choices: [1, 2, An error]
     answer: 1
-    from: 2900ms
     to: 3200ms
     say: Only n1 had the 2. The store goes on without it.
   - term: Durability
@@ -37,11 +36,11 @@ steps:
   - variant: semi-sync
     from: 990ms
     term: Semi-synchronous replication
-    say: Go back. Now the primary waits until one backup confirms its copy.
+    say: We replay this. Now the primary waits until one backup confirms its copy.
   - ask: ann writes 2, and the same faults happen. Does n1 acknowledge her write?
     answer: No
     to: 1120ms
     say: No backup confirms it. ann knows that her write may be missing.
   - from: 2s
     to: 3200ms
-    say: She repeats it at the new primary, and nothing is lost. Waiting for all backups is safe too, but then one failed backup stops all writes.
+    say: She repeats it at the new primary, and nothing is lost. This survives one crash, if the most complete backup takes over. Waiting for all backups survives more, but one failure then stops all writes.

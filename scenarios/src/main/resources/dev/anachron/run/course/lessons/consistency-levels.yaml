@@ -19,7 +19,7 @@ scenario:
 steps:
   - from: 1900ms
     to: 2150ms
-    say: A cable breaks, and no message passes between n3 and the other servers. Then ann writes 2 at the leader n1.
+    say: A cable breaks, and no message passes between n3 and the other servers. Clients still reach all three. Then ann writes 2 at the leader n1.
   - to: 3100ms
     say: bob reads at n3 twice. It answers at once, with a stale value.
   - ask: Nobody writes again, and the cable is repaired. Will n3 ever hold 2?
@@ -31,17 +31,17 @@ steps:
   - variant: bounded
     from: 2150ms
     term: Bounded staleness
-    say: Go back. This time bob demands an answer that is at most 0.5 s out of date. A replica knows when it last heard the leader.
+    say: We replay this. This time bob demands an answer that is at most 0.5 s out of date. A replica knows when it last heard the leader.
   - ask: The cable broke 0.2 s ago. What does bob get?
     choices: [1, 2, No answer]
     answer: 1
     to: 2300ms
     say: n3 lacks at most the writes of the last moments. The value is stale, but within his limit.
-  - ask: After a whole second he asks n3 again. What does he get in the end?
+  - ask: After a whole second he asks n3 again, and can ask others if it refuses. What does he get in the end?
     choices: [1, 2, No answer]
     answer: 2
     to: 3400ms
-    say: n3 can no longer prove that it is fresh enough. It turns him away, and he asks the leader.
+    say: n3 cannot count the writes that it missed, and has not heard the leader for too long. It turns him away, and he asks the leader.
   - variant: strong
     from: 2150ms
     to: 2400ms

@@ -20,14 +20,16 @@ steps:
     from: 990ms
     to: 1200ms
     term: Log
-    say: A Raft leader keeps all writes in a list, its log, and copies it to the followers. A write is committed, or final, when a majority has it.
+    say: A Raft leader keeps all writes in a list, its log, and copies it to the followers. Once a majority has a write of its own term, the log is committed, or final, up to there.
   - to: 2030ms
     say: A partition cuts the leader n1 off, together with ann.
   - ask: Can n2 and n3 elect a leader without n1?
     answer: Yes
     to: 2900ms
     say: They are a majority. n1 hears nothing of the new term.
-  - say: Servers refuse a candidate whose log is behind theirs, so a new leader has all committed writes. In Paxos, a similar algorithm, it asks a majority and adopts what they have accepted.
+  - say: Servers refuse a candidate whose log is behind theirs, so a new leader has all committed writes.
+  - term: Paxos
+    say: This older algorithm calls a would-be leader a proposer, and voters acceptors. A proposer asks a majority what they have accepted, and must adopt the value of the latest round.
   - to: 3300ms
     say: bob writes 2, and the new leader commits it.
   - ask: In this store a leader answers reads from its own copy. What does ann get from n1?
@@ -38,7 +40,7 @@ steps:
   - variant: asking
     from: 3300ms
     term: Read index
-    say: Go back. With this rule, a leader lets a majority confirm that it still leads before it answers a read.
+    say: We replay this. With this rule, a leader lets a majority confirm that it still leads before it answers a read.
   - ask: What does ann get now?
     choices: [1, 2, No answer]
     answer: No answer

@@ -33,11 +33,11 @@ steps:
   - variant: snapshots
     from: 300ms
     term: Snapshot isolation
-    say: Go back. At this level a transaction sees the data as it was at its start. It may write only what nobody has changed since.
+    say: We replay this. At this level a transaction sees the data as it was at its start. It may write only what nobody has changed since.
   - ask: Do both sales commit at the first attempt?
     answer: No
     to: 528ms
-    say: ann's commits first. bob's would overwrite her change, so it aborts.
+    say: ann's commits first. bob's would overwrite her change, so it aborts, and he is still waiting.
   - to: 1300ms
     term: Serializable
     say: bob tries again, and the number is right. The stricter level "serializable" always gives the result of running transactions one after the other.

@@ -28,7 +28,7 @@ steps:
   - variant: counted
     messages: { Put: copy, Get: "your number?", GetReply: my number }
     from: 300ms
-    say: Go back. Now a server first asks a majority for the greatest number that a write has, and gives the new write the next one.
+    say: We replay this. Now a server first asks a majority for the greatest number that a write has, and gives the new write the next one.
   - ask: The clock of n1 is still wrong. Does bob's write survive?
     answer: Yes
     to: 1300ms

@@ -30,7 +30,7 @@ steps:
     messages: { Replicate: copy }
     to: 2900ms
     term: Replication
-    say: So we keep x on three servers, called replicas. n1 takes each write and sends copies. It is the leader, and n2 and n3 are its followers.
+    say: So we keep x on three servers, called replicas. n1 takes each write and sends copies. It is the leader, drawn filled, and n2 and n3 are its followers.
   - to: 3100ms
     say: Now ann writes 2. n3 is far away, so its copy travels for a whole second.
   - to: 3300ms
@@ -44,7 +44,7 @@ steps:
     say: A read is stale if it misses a write that was already done. This one is worse, since bob saw 2 and then 1.
   - variant: remembering
     from: 3300ms
-    say: Go back one step, with a new rule. Each read of bob now names the newest write that he has seen.
+    say: We replay that read with a new rule. Each read of bob now names the newest write that he has seen.
   - ask: bob asks n3 again. Can n3 tell that it is behind?
     answer: Yes
     to: 3700ms

@@ -33,12 +33,12 @@ steps:
     choices: [Strong ones, Eventual ones, Both]
     answer: Strong ones
     experiment: price-of-distance
-    say: The curves show the mean latency of many runs. Bounded reads stay quick until the distance makes n3 too stale for their limit.
+    say: The curves show the mean latency of many similar runs, as the delay between the regions grows. Each line of the grid is ten times the one below. Bounded reads stay quick until the distance makes n3 too stale for their limit.
   - term: PACELC
     say: During a partition (P), choose availability (A) or consistency (C). Else (E), choose low latency (L) or consistency (C). You pay the second price every day.
-  - say: Distance is not the only price. Each server also saves every write on its disk. That takes 2 ms here, one write after the other.
+  - say: Distance is not the only price. Each server also saves every write on its disk. Such a flush takes 2 ms here, one after the other. The next chart calls the servers nodes, and their algorithm Raft.
   - ask: Clients raise their writes from 300 to 600 a second. What happens to the latency?
     choices: [It stays, It doubles, It grows far more]
     answer: It grows far more
     experiment: load-knee
-    say: A disk manages 500 a second, so a queue grows. Saving many writes at once, called group commit, avoids it. p95 is the latency that 95 of 100 stay below.
+    say: A disk manages 500 a second, so a queue grows. One flush for many writes, called group commit, avoids it. p95 is the latency that 95 of 100 stay below.

@@ -36,9 +36,9 @@ steps:
     choices: [1, 2, 3]
     answer: 2
     to: 1600ms
-    say: Any two replicas include one that has the write. One is enough, since the newest value wins and not the most frequent.
+    say: Any two replicas include one that has the write. Its value wins because it is the newest, even if most answers are older.
   - term: Quorum overlap
-    say: If R + W > N, each read asks a replica of each write that is done. Otherwise a read can miss all of them.
+    say: If R + W > N, the R replicas of a read always include one of the W that have a write. Otherwise a read can miss all of them.
   - variant: unfinished
     from: 1050ms
     to: 1400ms
@@ -51,4 +51,4 @@ steps:
     from: 1300ms
     to: 1700ms
     term: Read repair
-    say: A read can copy the newest value to replicas that lack it, as n3 does here. If it answers only once W have it, no later read goes back.
+    say: Here is the earlier run again, in which n3 missed the write. A read can copy the newest value to such a replica. If it answers only once W have it, no later read goes back.

@@ -37,4 +37,4 @@ steps:
     to: 3700ms
     say: The write was ann's. The promise says nothing about the writes of others.
   - term: Session consistency
-    say: It joins both promises. You see your own writes, and never go back in time. Other clients may still get stale values.
+    say: A promise about what reads return is called consistency. This kind joins both promises. You see your own writes, and never go back in time. Other clients may still get stale values.

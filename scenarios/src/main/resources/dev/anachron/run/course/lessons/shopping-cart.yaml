@@ -30,11 +30,11 @@ steps:
   - variant: versions
     from: 1500ms
     term: Version vector
-    say: Go back. Now each write carries a summary of the writes that its client had seen, a version vector. It replaces only those.
+    say: We replay this. Now each write carries a summary of the writes that its client had seen, a version vector. It replaces only those.
   - ask: The partition ends. What do the replicas keep?
     choices: [tea, jam, Both]
     answer: Both
     to: 3100ms
     say: Neither client had seen the other's write. The next reader gets both carts.
   - term: Merging
-    say: The client must make one value of the two. For carts it unites the items. Payments from one account cannot be merged so, and need one order.
+    say: Before she saves again, ann must make one cart of the two, by uniting the items. Payments from one account cannot be merged so. They must happen one after the other.

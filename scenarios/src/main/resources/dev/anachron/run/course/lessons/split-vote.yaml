@@ -12,7 +12,7 @@ steps:
   - messages: { RequestVote: "vote?", "VoteReply: yes": "yes", "VoteReply: no": "no" }
     draws: [roles]
     term: Consensus
-    say: Servers reach consensus when they all make one decision, and never take it back. Raft is an algorithm for that. It begins by electing a leader.
+    say: Servers reach consensus when they all make one decision, and never take it back. Copies alone do not give that. Raft is an algorithm for that. It begins by electing a leader.
   - draws: [roles, timers]
     to: 100ms
     term: Time-out
@@ -37,4 +37,4 @@ steps:
     to: 400ms
     say: Now each waits between 150 and 300 ms. The first one asks while the others still have their votes.
   - term: The FLP theorem
-    say: If a server may crash and messages may take any time, no algorithm without chance can guarantee that consensus ends. Chance makes an endless tie improbable.
+    say: If a server may crash and messages may take any time, no algorithm without randomness can guarantee that consensus ends. Randomness makes an endless tie improbable.

@@ -93,6 +93,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 "",
                 Role.MARK,
                 IntStream.range(0, rows.size())
+                        .filter(i -> !rows.get(i).omitted.isEmpty())
                         .mapToObj(i -> new Series.Label(
                                 i,
                                 Durations.text(Math.round(rows.get(i).total()))
@@ -100,7 +101,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         .toList()));
         List<String> names = rows.stream()
                 .map(row -> (row.typical ? "typical " : "slowest 1% of ")
-                        + row.kind.plural()
+                        + row.kind.plural() + ", " + Durations.text(Math.round(row.total()))
                         + (report.variants().size() > 1
                                 ? ": " + TextWidth.brief(row.variant, 24)
                                 : ""))

@@ -1,0 +1,53 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+    inputs:
+      extent:
+        description: The cases of the long tests
+        type: choice
+        options: [sample, all]
+
+permissions:
+  contents: read
+
+jobs:
+  tests:
+    runs-on: ubuntu-latest
+    # .ci/run installs browsers and servers by Debian's names.
+    container:
+      image: debian:12
+      options: --init --shm-size=1g
+    env:
+      LC_ALL: C.UTF-8
+    steps:
+      - run: |
+          apt-get update
+          apt-get install -y ca-certificates curl gcc git maven nodejs openjdk-17-jdk procps python3
+          git config --system --add safe.directory '*'
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/run ${{ inputs.extent }}
+
+  first-command:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-latest, launcher: ./anachron }
+          - { os: windows-latest, launcher: .\anachron }
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: ${{ matrix.launcher }} run dethroned-leader
+      - run: test -s out/dethroned-leader/7/report.html
+        shell: bash

@@ -1,0 +1,94 @@
+package dev.anachron.program.facts;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.spi.Fact;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks with vector clocks that the votes and copies in the facts of a Raft came by messages. A quorum that the facts
+ * themselves lack is left to the rules of steps.
+ */
+public final class MessageEvidence {
+    private final Map<NodeId, Map<NodeId, Long>> clocks = new HashMap<>();
+    /** For a candidacy or an entry, the step that began it. */
+    private final Map<Object, Step> origins = new HashMap<>();
+    /** For each of them, the first step of each node that voted for it or stored it. */
+    private final Map<Object, Map<NodeId, Step>> supporters = new HashMap<>();
+
+    private final Map<NodeId, Map<Long, Version>> logs = new HashMap<>();
+    private long committed;
+    /** After such a step, the broken rule tells more than its consequences. */
+    private boolean lackedQuorum;
+
+    private record Candidacy(NodeId node, long term) {}
+
+    private record Step(NodeId node, Map<NodeId, Long> clock) {
+        boolean precedes(Map<NodeId, Long> other) {
+            return clock.getOrDefault(node, 0L) <= other.getOrDefault(node, 0L);
+        }
+    }
+
+    /** A node begins a step, with the clock of its message. */
+    public void begins(NodeId node, Map<NodeId, Long> received) {
+        Map<NodeId, Long> clock = new HashMap<>(clock(node));
+        received.forEach((other, count) -> clock.merge(other, count, Math::max));
+        clock.merge(node, 1L, Long::sum);
+        clocks.put(node, clock);
+    }
+
+    public Map<NodeId, Long> clock(NodeId node) {
+        return clocks.getOrDefault(node, Map.of());
+    }
+
+    public void take(NodeId node, Fact fact, int nodes) {
+        if (fact instanceof Fact.Voted vote) {
+            support(new Candidacy(vote.candidate(), vote.epoch()), node);
+        } else if (fact instanceof Fact.Role role && (role.leads() || role.stands())) {
+            support(new Candidacy(node, role.epoch()), node);
+            if (role.leads() && lacksMessages(new Candidacy(node, role.epoch()), node, nodes)) {
+                throw new MisbehavedProgramException("the program leads in term " + role.epoch()
+                        + " before a majority was asked for votes and has answered, by messages");
+            }
+        } else if (fact instanceof Fact.Append append) {
+            logs.computeIfAbsent(node, unused -> new HashMap<>())
+                    .put(append.entry().position(), append.entry());
+            support(append.entry(), node);
+        } else if (fact instanceof Fact.Commit commit && commit.index() > committed) {
+            committed = commit.index();
+            if (lacksMessages(
+                    logs.getOrDefault(node, Map.of()).getOrDefault(committed, Version.NONE),
+                    node,
+                    nodes)) {
+                throw new MisbehavedProgramException("the program commits index " + committed
+                        + " before a majority has got that entry and confirmed it, by messages");
+            }
+        }
+    }
+
+    private void support(Object subject, NodeId node) {
+        Step step = new Step(node, clock(node));
+        origins.putIfAbsent(subject, step);
+        supporters.computeIfAbsent(subject, unused -> new HashMap<>()).putIfAbsent(node, step);
+    }
+
+    private boolean lacksMessages(Object subject, NodeId leader, int nodes) {
+        Step origin = origins.get(subject);
+        Collection<Step> steps = supporters.getOrDefault(subject, Map.of()).values();
+        // A program need not note its candidacy, and then a vote comes first.
+        boolean unasked =
+                origin != null && subject instanceof Candidacy && !origin.node.equals(leader);
+        lackedQuorum |= steps.size() <= nodes / 2;
+        return origin != null
+                && !lackedQuorum
+                && steps.stream()
+                                .filter(one -> (unasked || origin.precedes(one.clock))
+                                        && one.precedes(clock(leader)))
+                                .count()
+                        <= nodes / 2;
+    }
+}

@@ -1,0 +1,147 @@
+package dev.anachron.program.language;
+
+import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.process.VirtualClock;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The sources of a program in Go: a folder with a package, or one file. The user's own {@code go} builds them. */
+public record GoPackage(Path place) {
+    /** The releases with which it was tested. */
+    static final String KNOWN = "1.23 to 1.26";
+
+    private static final String KNOWN_VERSIONS = "go1\\.2[3-6](\\D.*)?";
+
+    public static boolean isAt(Path place) {
+        return !files(place).isEmpty();
+    }
+
+    public static List<Path> files(Path place) {
+        try (Stream<Path> files = Files.isDirectory(place) ? Files.list(place) : Stream.of(place)) {
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> file.toString().endsWith(".go")
+                            && !file.toString().endsWith("_test.go"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Builds it, and returns the executable file. Go's cache makes this quick from the second time on.
+     *
+     * @param folder an empty one
+     * @param stepped whether it needs no change of Go's runtime
+     * @param remarks takes sentences for the user
+     */
+    public Path build(Path folder, boolean stepped, Consumer<String> remarks) throws IOException {
+        List<String> facts = go(
+                        null,
+                        List.of(
+                                "env",
+                                "GOROOT",
+                                "GOVERSION",
+                                "GOHOSTOS",
+                                "GOHOSTARCH",
+                                "GOMOD",
+                                "GOMODCACHE"))
+                .lines()
+                .toList();
+        String version = facts.get(1);
+        Path executable = folder.resolve(facts.get(2).equals("windows") ? "node.exe" : "node");
+        // Go links again each time, and faster without data for debuggers.
+        List<String> words = new ArrayList<>(
+                List.of("build", "-buildvcs=false", "-ldflags=-w", "-o", executable.toString()));
+        Path link = null;
+        if (!stepped) {
+            if (!facts.get(2).equals("linux") || !Set.of("amd64", "arm64").contains(facts.get(3))) {
+                throw new MissingToolException(
+                        "Go gets virtual time only on Linux with amd64 or arm64; "
+                                + VirtualClock.REMEDY);
+            }
+            Path root = Path.of(facts.get(0));
+            // Go refuses to overlay files in its module cache, where it keeps downloaded
+            // toolchains.
+            link = facts.size() > 5 && root.startsWith(facts.get(5))
+                    ? Files.createSymbolicLink(folder.resolve("root"), root)
+                    : null;
+            words.addAll(List.of(
+                    "-tags=faketime",
+                    "-overlay="
+                            + new GoOverlay(link == null ? root : link, version).writeTo(folder)));
+            if (!version.matches(KNOWN_VERSIONS)) {
+                remarks.accept("virtual time was tested with Go " + KNOWN + ", and this is "
+                        + version + "; 'anachron verify' shows whether runs repeat");
+            }
+        }
+        boolean inModule = facts.size() > 4 && facts.get(4).endsWith("go.mod");
+        words.addAll(
+                inModule && Files.isDirectory(place)
+                        ? List.of(".")
+                        : files(place).stream()
+                                .map(file -> "./" + file.getFileName())
+                                .toList());
+        go(link, words);
+        if (FileStart.begin(executable).equals("!<ar")) {
+            throw new MisbehavedProgramException("it is a library in Go; expected package main");
+        } else if (!Files.isExecutable(executable)) {
+            throw new MissingToolException("programs cannot run in " + folder.getParent()
+                    + "; name another folder with ANACHRON_JAVA_OPTS=-Djava.io.tmpdir=DIR");
+        }
+        return executable;
+    }
+
+    /** @param root another path to the toolchain; null for none */
+    private String go(@Nullable Path root, List<String> words) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(
+                        Stream.of(
+                                root == null
+                                        ? System.getProperty("anachron.go", "go")
+                                        : root.resolve("bin/go").toString()),
+                        words.stream())
+                .toList());
+        Path absolute = place.toAbsolutePath();
+        builder.directory(
+                (Files.isDirectory(absolute) ? absolute : absolute.resolveSibling(".")).toFile());
+        builder.environment().put("CGO_ENABLED", "0");
+        builder.environment().keySet().removeAll(Set.of("GOOS", "GOARCH"));
+        if (root != null) {
+            builder.environment().putAll(Map.of("GOROOT", root.toString(), "GOTOOLCHAIN", "local"));
+        }
+        boolean builds = words.get(0).equals("build");
+        // Beside its answer, go env may report that it downloads a toolchain.
+        builder.redirectErrorStream(builds)
+                .redirectError(
+                        builds ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.INHERIT);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            throw new MissingToolException(
+                    "it is written in Go, and the command 'go' cannot be started; install Go "
+                            + KNOWN);
+        }
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            if (!builds) {
+                throw new MissingToolException("'go env' has failed; expected Go " + KNOWN
+                        + ", and at least the version in go.mod");
+            }
+            throw new MisbehavedProgramException("'go build' has failed"
+                    + (said.isBlank() ? "" : ":\n" + said.indent(2).stripTrailing()));
+        }
+        return said;
+    }
+}

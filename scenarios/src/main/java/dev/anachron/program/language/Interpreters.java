@@ -1,0 +1,93 @@
+package dev.anachron.program.language;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Finds the interpreters of scripts. Version managers such as pyenv put a script in their place, which takes much
+ * longer than the interpreter's own start. Each run starts every node, so that script is used only once.
+ */
+public final class Interpreters {
+    private static final String PYTHON = "python3";
+
+    /** The arguments with which an interpreter prints its own path. */
+    private static final Map<String, String[]> QUESTIONS = Map.of(
+            PYTHON,
+            new String[] {
+                "-c", "import os, sys; sys.stdout.buffer.write(os.fsencode(sys.executable))"
+            },
+            "node",
+            new String[] {"-p", "process.execPath"},
+            "ruby",
+            new String[] {"-e", "puts RbConfig.ruby"});
+
+    private static final int SECONDS = 20;
+
+    private static final Map<String, String> FOUND = new ConcurrentHashMap<>();
+
+    private Interpreters() {}
+
+    /** The path of this interpreter if a script is in its place; otherwise its name. */
+    public static String behind(String name) {
+        return FOUND.computeIfAbsent(name, Interpreters::find);
+    }
+
+    private static String find(String name) {
+        String[] question = QUESTIONS.get(name);
+        if (question == null
+                || onPath(name)
+                        .filter(first -> !FileStart.begin(first).startsWith("#!"))
+                        .isPresent()) {
+            return name;
+        }
+        // On Windows, python3 is at best a link to the store (docs.python.org, "Using Python on
+        // Windows").
+        return (name.equals(PYTHON) ? Stream.of(name, "py", "python") : Stream.of(name))
+                .flatMap(one -> ask(one, question).stream())
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** Whether this command starts Python 3. */
+    public static boolean isPython(String command) {
+        return ask(command, Objects.requireNonNull(QUESTIONS.get(PYTHON))).isPresent();
+    }
+
+    private static Optional<String> ask(String name, String[] question) {
+        try {
+            Process asked = new ProcessBuilder(name, question[0], question[1])
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            String path = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .trim();
+            return asked.waitFor(SECONDS, TimeUnit.SECONDS)
+                            && asked.exitValue() == 0
+                            && !path.isEmpty()
+                            && new File(path).canExecute()
+                    ? Optional.of(path)
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    public static Optional<Path> onPath(String name) {
+        String folders = Objects.requireNonNullElse(System.getenv("PATH"), "");
+        return Stream.of(folders.split(File.pathSeparator, -1))
+                .map(folder -> new File(folder, name))
+                .filter(File::canExecute)
+                .findFirst()
+                .map(File::toPath);
+    }
+}

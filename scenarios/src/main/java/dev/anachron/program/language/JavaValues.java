@@ -1,0 +1,63 @@
+package dev.anachron.program.language;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Converts between JSON and the plain values of a {@link JavaProgram}. */
+public final class JavaValues {
+    private JavaValues() {}
+
+    public static Map<String, Object> map(JsonNode object) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        object.properties().forEach(field -> map.put(field.getKey(), value(field.getValue())));
+        return map;
+    }
+
+    private static @Nullable Object value(JsonNode json) {
+        return switch (json.getNodeType()) {
+            case OBJECT -> map(json);
+            case ARRAY ->
+                json.valueStream()
+                        .map(JavaValues::value)
+                        .collect(Collectors.toCollection(ArrayList::new));
+            case STRING -> json.stringValue();
+            case BOOLEAN -> json.booleanValue();
+            case NUMBER ->
+                json.isIntegralNumber() ? (Object) json.longValue() : (Object) json.doubleValue();
+            default -> null;
+        };
+    }
+
+    /** Keys are sorted, since the order of {@code Map.of} differs between processes. */
+    public static JsonValue json(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            Map<String, JsonValue> fields = new TreeMap<>();
+            map.forEach((key, field) -> fields.put(String.valueOf(key), json(field)));
+            JsonObject object = new JsonObject();
+            fields.forEach(object::set);
+            return object;
+        } else if (value instanceof List<?> list) {
+            JsonArray array = new JsonArray();
+            list.forEach(item -> array.add(json(item)));
+            return array;
+        } else if (value instanceof String || value instanceof Enum) {
+            return JsonValue.of(value.toString());
+        } else if (value == null || value instanceof Number || value instanceof Boolean) {
+            return JsonValue.raw(String.valueOf(value));
+        }
+        throw new IllegalArgumentException("a " + value.getClass().getSimpleName()
+                + " is no JSON value; expected a Map, List, String, Number, Boolean or null");
+    }
+}

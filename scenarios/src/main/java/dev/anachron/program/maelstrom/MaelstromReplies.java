@@ -1,0 +1,68 @@
+package dev.anachron.program.maelstrom;
+
+import dev.anachron.base.Command;
+import dev.anachron.guest.MisbehavedProgramException;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** How Maelstrom's clients check and count replies (its client.clj, and the schemas of its workloads.md). */
+public final class MaelstromReplies {
+    private static final Map<String, String> RESULTS = Map.of(
+            "echo_ok",
+            "echo",
+            "generate_ok",
+            "id",
+            "txn_ok",
+            "txn",
+            "send_ok",
+            "offset",
+            "poll_ok",
+            "msgs",
+            "list_committed_offsets_ok",
+            "offsets");
+
+    /** Their clients do not use {@code with-errors}, so an error leaves the outcome unknown. */
+    private static final Set<MaelstromWorkload> WITHOUT_FAILURES = Set.of(
+            MaelstromWorkload.G_SET, MaelstromWorkload.G_COUNTER, MaelstromWorkload.PN_COUNTER);
+
+    private MaelstromReplies() {}
+
+    /** The result in Maelstrom of a reply that has this result in a scenario. */
+    public static MaelstromWorkload.End counted(
+            MaelstromWorkload.End end,
+            MaelstromWorkload workload,
+            Command command,
+            ProgramMessage reply) {
+        if (!reply.type().equals("error")) {
+            checkFields(workload, reply);
+            return end;
+        } else if (WITHOUT_FAILURES.contains(workload) && !command.readsOnly()) {
+            return new MaelstromWorkload.End.Unknown();
+        }
+        return end instanceof MaelstromWorkload.End.Refused
+                        || (end instanceof MaelstromWorkload.End.Unknown && !command.readsOnly())
+                ? end
+                : new MaelstromWorkload.End.Refused("error " + reply.body().raw("code"));
+    }
+
+    public static void checkFields(MaelstromWorkload workload, ProgramMessage reply) {
+        String result =
+                reply.type().equals("read_ok") ? workload.field() : RESULTS.get(reply.type());
+        List<String> allowed = Stream.concat(
+                        Stream.of("type", "in_reply_to", "msg_id"), Stream.ofNullable(result))
+                .toList();
+        for (String field : reply.body().values().keySet()) {
+            if (!allowed.contains(field)) {
+                throw new MisbehavedProgramException("the program's '" + reply.type()
+                        + "' has the field '" + field + "', which Maelstrom refuses; expected only "
+                        + String.join(", ", allowed));
+            }
+        }
+        if (reply.body().raw("msg_id") != null && reply.body().number("msg_id") == null) {
+            throw WireValues.malformed(reply.body(), "msg_id", "a whole number");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package dev.anachron.program.maelstrom;
+
+import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.Message;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+
+/**
+ * A message as a program wrote it.
+ *
+ * @param type the type in its body, which faults and reports use
+ * @param source the sender that it names; null for the node itself
+ * @param body the other fields
+ * @param clock its sender's, as a vector clock; empty where that is not kept
+ */
+public record ProgramMessage(
+        String type, @Nullable String source, RawObject body, Map<NodeId, Long> clock)
+        implements Message {
+    public ProgramMessage(String type, @Nullable String source, RawObject body) {
+        this(type, source, body, Map.of());
+    }
+
+    @Override
+    public void describe(Description to) {
+        to.word(type);
+        for (Map.Entry<String, String> entry : body.values().entrySet()) {
+            if (!entry.getKey().equals("type")) {
+                to.put(entry.getKey(), entry.getValue());
+            }
+        }
+        if (source != null) {
+            to.word("of").value(source);
+        }
+    }
+}

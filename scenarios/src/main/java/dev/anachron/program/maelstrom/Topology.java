@@ -1,0 +1,75 @@
+package dev.anachron.program.maelstrom;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.spi.Spelling;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The neighbours for Maelstrom's broadcast workload (its workload/broadcast.clj). */
+public enum Topology {
+    /** Rows of equal length. The neighbours are those beside, above and below. */
+    GRID,
+    /** The neighbours are the node before and the node after. */
+    LINE,
+    /** All other nodes are neighbours. */
+    TOTAL,
+    /** The same as {@link #TREE2}. */
+    TREE,
+    /** The first node is the root, and each node has two children. */
+    TREE2,
+    TREE3,
+    TREE4;
+
+    public String text() {
+        return Spelling.of(this);
+    }
+
+    /** The names of all. */
+    public static List<String> all() {
+        return Arrays.stream(values()).map(Topology::text).toList();
+    }
+
+    private boolean near(int one, int other, int count) {
+        int apart = Math.abs(one - other);
+        int width = (int) Math.ceil(Math.sqrt(count));
+        return apart > 0
+                && switch (this) {
+                    case GRID -> apart == width || (apart == 1 && one / width == other / width);
+                    case LINE -> apart == 1;
+                    case TOTAL -> true;
+                    case TREE, TREE2 -> isParentOrChild(one, other, 2);
+                    case TREE3 -> isParentOrChild(one, other, 3);
+                    case TREE4 -> isParentOrChild(one, other, 4);
+                };
+    }
+
+    private static boolean isParentOrChild(int one, int other, int children) {
+        return (Math.max(one, other) - 1) / children == Math.min(one, other);
+    }
+
+    /** The body of the message that tells a node its neighbours. */
+    public static JsonObject message(String name, List<NodeId> nodes) {
+        Topology topology = Spelling.constant(Topology.class, name);
+        JsonObject neighbours = new JsonObject();
+        for (int i = 0; i < nodes.size(); i++) {
+            int node = i;
+            neighbours.set(
+                    nodes.get(i).name(),
+                    names(IntStream.range(0, nodes.size())
+                            .filter(other -> topology.near(node, other, nodes.size()))
+                            .mapToObj(nodes::get)
+                            .toList()));
+        }
+        return MaelstromWorkload.body("topology").set("topology", neighbours);
+    }
+
+    public static JsonArray names(List<NodeId> nodes) {
+        JsonArray names = new JsonArray();
+        nodes.forEach(node -> names.add(node.name()));
+        return names;
+    }
+}

@@ -1,0 +1,105 @@
+package dev.anachron.program.maelstrom;
+
+import dev.anachron.base.Action;
+import dev.anachron.base.Command;
+import dev.anachron.base.Statement;
+import dev.anachron.base.Value;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The messages of Maelstrom's workloads with transactions: lists of {@code [function, key, value]}. */
+enum WireTransactions {
+    REGISTERS,
+    LISTS;
+
+    private static final String FIELD = "txn";
+
+    /** A program does not say whose write it read. An empty name would mean the initial value. */
+    private static final String SOME_WRITER = "?";
+
+    /** Null if the workload has no such transaction. */
+    @Nullable
+    JsonObject ask(Command command, WireNames names) {
+        if (!(command instanceof Command.Transaction transaction)) {
+            return null;
+        }
+        JsonArray all = new JsonArray();
+        for (Statement statement : transaction.statements()) {
+            List<String> parts = parts(statement, names);
+            if (parts == null) {
+                return null;
+            }
+            all.add(JsonValue.raw("[" + String.join(",", parts) + "]"));
+        }
+        return MaelstromWorkload.body(FIELD).set(FIELD, all);
+    }
+
+    private @Nullable List<String> parts(Statement statement, WireNames names) {
+        String key = names.key(statement.target()).line();
+        if (statement instanceof Statement.Read) {
+            return List.of("\"r\"", key, "null");
+        } else if (statement instanceof Statement.Write write && this == REGISTERS) {
+            names.writes(write.value());
+            return List.of("\"w\"", key, Long.toString(write.value()));
+        } else if (statement instanceof Statement.Append append && this == LISTS) {
+            return List.of("\"append\"", key, Long.toString(append.item()));
+        }
+        return null;
+    }
+
+    Value result(Command.Transaction transaction, RawObject answer, WireNames names) {
+        List<String> done = WireValues.items(answer, FIELD, WireValues.required(answer, FIELD));
+        List<Statement> statements = transaction.statements();
+        List<Action> actions = new ArrayList<>();
+        for (int i = 0; i < statements.size(); i++) {
+            Statement statement = statements.get(i);
+            List<String> asked = Objects.requireNonNull(parts(statement, names));
+            List<String> told =
+                    done.size() == statements.size() ? RawObject.items(done.get(i)) : null;
+            int same = statement.writes() ? 3 : 2;
+            if (told == null
+                    || told.size() != 3
+                    || !told.subList(0, same).equals(asked.subList(0, same))) {
+                throw WireValues.malformed(
+                        answer,
+                        FIELD,
+                        "the request's "
+                                + RawObject.of(Objects.requireNonNull(ask(transaction, names)))
+                                        .raw(FIELD)
+                                + " with the values that were read");
+            }
+            actions.add(action(statement, told.get(2), answer, names));
+        }
+        return new Value.Actions(actions);
+    }
+
+    private Action action(Statement statement, String raw, RawObject answer, WireNames names) {
+        if (statement.writes()) {
+            return new Action(
+                    this == LISTS ? Action.Kind.APPEND : Action.Kind.WRITE,
+                    statement.target(),
+                    WireValues.value(raw),
+                    0,
+                    "");
+        }
+        Value value = this == REGISTERS
+                ? WireValues.value(raw)
+                : new Value.Listing(WireValues.items(answer, FIELD, raw).stream()
+                        .map(WireValues::value)
+                        .toList());
+        boolean initial = this == REGISTERS ? names.isNil(value) : Value.isEmpty(value);
+        return new Action(
+                Action.Kind.READ,
+                statement.target(),
+                initial ? Value.NIL : value,
+                0,
+                initial ? "" : SOME_WRITER);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.anachron.program.process;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Processes that a program has left to themselves, as daemons are, so that they are no longer its children. They are
+ * known by a variable of their environment, which each process hands on.
+ */
+public final class OrphanProcesses {
+    /** The variable. */
+    public static final String MARK = "ANACHRON_NODE";
+
+    private static final int TRIES = 100;
+    private static final long DIES_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private OrphanProcesses() {}
+
+    /**
+     * Ends all with this value. They may be starting others meanwhile.
+     *
+     * @param program the number of the process that left them, which is smaller than theirs
+     * @param livedNanos for how long it has run
+     */
+    public static void end(String value, long program, long livedNanos) {
+        // Numbers start again at their end, but do not come round within a second.
+        long first =
+                livedNanos < TimeUnit.SECONDS.toNanos(1) && lastStarted() >= program ? program : 0;
+        for (int i = 0; i < TRIES && mayHaveMore(MARK + "=" + value + "\0", program, first); i++) {
+            LockSupport.parkNanos(DIES_NANOS);
+        }
+    }
+
+    private static long lastStarted() {
+        try {
+            String line = Files.readString(Path.of("/proc/loadavg")).strip();
+            return Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
+        } catch (IOException | NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /** Ends those that it finds; false if there were none for certain. */
+    private static boolean mayHaveMore(String mark, long program, long first) {
+        boolean more = false;
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
+            for (Path process : all) {
+                long number = Long.parseLong(process.getFileName().toString());
+                String environment = number < first ? "" : environment(process);
+                if (environment.contains(mark)) {
+                    more = true;
+                    ProcessHandle.of(number).ifPresent(ProcessHandle::destroyForcibly);
+                } else if (environment.isEmpty() && number > program) {
+                    more |= isStarting(process);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            return false; // this system does not show processes like this
+        }
+        return more;
+    }
+
+    /** While a process loads another program, its environment is empty. So it is for the system's own, which have no file. */
+    private static boolean isStarting(Path process) {
+        try {
+            Files.readSymbolicLink(process.resolve("exe"));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String environment(Path process) {
+        try {
+            return Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return ""; // it has ended, or is another user's
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.anachron.program.process;
+
+import dev.anachron.guest.Guest;
+import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.facts.FactLine;
+import dev.anachron.program.maelstrom.WireValues;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A process that gets its time with each line of input, and ends each step with a line. It needs nothing but two pipes. */
+public final class SteppedProcess {
+    /** Begins the last line of a step. A program in whose code this text stands works in steps. */
+    public static final String STEP = "@anachron step";
+
+    private static final String REUSABLE = "@anachron reusable";
+    private static final int OUTPUT_AT_MOST = 16 << 20;
+    private static final int BYTES_AT_ONCE = 1 << 13;
+    private static final int STARTS_SLOWER = 5;
+    private static final ScheduledExecutorService WATCH =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("steps that do not end"));
+
+    private final Process process;
+    private final Path errorFile;
+    private final StandardError errors;
+    private final Patience patience;
+    private final ScheduledFuture<?> watch;
+    private final LineBuffer unread = new LineBuffer();
+    /** The seconds for which the present step has lasted; a machine that sleeps adds none. */
+    private final AtomicInteger seconds = new AtomicInteger();
+
+    private volatile boolean busy;
+    private volatile boolean started;
+    private volatile String killedFor = "";
+    private volatile boolean reusable;
+
+    /**
+     * What a step has written.
+     *
+     * @param wakesAtNanos the end of its next timer; {@link Long#MAX_VALUE} for none
+     */
+    public record Step(List<String> messages, List<String> notes, long wakesAtNanos) {}
+
+    public SteppedProcess(ProcessBuilder builder, Path errorFile, Patience patience)
+            throws IOException {
+        this.process = builder.redirectError(errorFile.toFile()).start();
+        this.errorFile = errorFile;
+        this.errors = new StandardError(errorFile, null);
+        this.patience = patience;
+        this.watch = WATCH.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void check() {
+        if (busy
+                && seconds.incrementAndGet()
+                        > patience.left().toSeconds() * (started ? 1 : STARTS_SLOWER)) {
+            killedFor = patience.exhausted();
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.toHandle().destroyForcibly();
+        }
+    }
+
+    public Step step(String input) {
+        seconds.set(0);
+        busy = true;
+        try {
+            process.getOutputStream().write((input + "\n").getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().flush();
+            Step step = read();
+            started = true;
+            busy = false;
+            return step;
+        } catch (IOException e) {
+            int code = exitCode();
+            throw new MisbehavedProgramException("the program "
+                    + (killedFor.isEmpty() ? "has ended with exit code " + code : killedFor)
+                    + errors.lastWords());
+        }
+    }
+
+    private Step read() throws IOException {
+        List<String> messages = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (int bytes = 0; bytes < OUTPUT_AT_MOST; ) {
+            int count = unread.add(process.getInputStream(), BYTES_AT_ONCE);
+            if (count == 0) {
+                throw new EOFException();
+            }
+            bytes += count;
+            for (String line : unread.takeLines()) {
+                if (line.startsWith(STEP)) {
+                    notes.addAll(errors.newLines());
+                    return new Step(messages, notes, wakeTime(line));
+                } else if (line.equals(REUSABLE)) {
+                    reusable = true;
+                } else {
+                    (FactLine.is(line) ? notes : messages).add(line);
+                }
+            }
+        }
+        throw new MisbehavedProgramException("the program floods: it wrote more than "
+                + (OUTPUT_AT_MOST >> 20) + " MB in one step");
+    }
+
+    private static long wakeTime(String line) {
+        String time = line.substring(STEP.length()).strip();
+        try {
+            return time.isEmpty() ? Long.MAX_VALUE : Long.parseLong(time) - Guest.UP_NANOS;
+        } catch (NumberFormatException e) {
+            throw new MisbehavedProgramException(
+                    "the program ended a step with " + WireValues.shown(line)
+                            + "; expected the time of its next timer in whole nanoseconds, or none");
+        }
+    }
+
+    /** Whether it can be another node now; its log is forgotten. */
+    public boolean reset() {
+        if (!reusable || busy || errors.fileBytes() > OUTPUT_AT_MOST) {
+            return false;
+        }
+        errors.forget();
+        return true;
+    }
+
+    public void end() {
+        watch.cancel(false);
+        process.destroyForcibly();
+        exitCode();
+        try {
+            errors.close();
+            Files.deleteIfExists(errorFile);
+        } catch (IOException e) {
+            errorFile.toFile().deleteOnExit(); // Windows keeps a file that is still open
+        }
+    }
+
+    private int exitCode() {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return -1;
+        }
+    }
+}

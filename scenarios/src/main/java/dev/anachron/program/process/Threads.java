@@ -1,0 +1,269 @@
+package dev.anachron.program.process;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Observes the threads of a program and of its child processes in Linux's {@code /proc}. If all of
+ * them wait at the same moment, and no input is left for them, they wait until they receive
+ * something.
+ */
+public final class Threads implements AutoCloseable {
+    private static final Path PROC = Path.of("/proc");
+    private static final int STATE = 0;
+
+    /**
+     * Its last field is the number of the process or thread that was started last on this machine.
+     */
+    private final FileChannel load = FileChannel.open(PROC.resolve("loadavg"));
+
+    /** The process or thread that had been started last when all were found. */
+    private String lastKnown = "";
+
+    private final List<Watched> all = new ArrayList<>();
+    private final long program;
+    private volatile List<Long> processes = List.of();
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(2048);
+    private final byte[] bytes = new byte[2048];
+
+    /** A thread with its files in {@code /proc}. */
+    private static final class Watched {
+        final Path folder;
+        final FileChannel stat;
+        final FileChannel schedule;
+        /** Null if the system does not show it. */
+        final @Nullable FileChannel call;
+
+        String before = "";
+
+        Watched(Path folder) throws IOException {
+            this.folder = folder;
+            this.stat = FileChannel.open(folder.resolve("stat"));
+            try {
+                this.schedule = FileChannel.open(folder.resolve("schedstat"));
+            } catch (IOException e) {
+                stat.close();
+                throw e;
+            }
+            this.call = opened(folder.resolve("syscall"));
+        }
+
+        boolean isOf(long process) {
+            return folder.startsWith(PROC.resolve(Long.toString(process)));
+        }
+
+        private static @Nullable FileChannel opened(Path file) {
+            try {
+                return FileChannel.open(file);
+            } catch (IOException e) {
+                return null;
+            }
+        }
+
+        void close() {
+            try {
+                stat.close();
+                schedule.close();
+                if (call != null) {
+                    call.close();
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /** The program may need this core. */
+    @SuppressWarnings("ThreadPriorityCheck") // only speed depends on it
+    static void letProgramRun() {
+        Thread.yield();
+    }
+
+    public static boolean canBeSeen() {
+        return Files.isReadable(PROC.resolve("self/task"))
+                && Files.isReadable(PROC.resolve("self/schedstat"));
+    }
+
+    public Threads(long program) throws IOException {
+        this.program = program;
+        find();
+    }
+
+    /** Watches new threads and processes, and forgets those that have ended. */
+    void find() {
+        forget();
+        for (Path thread : living()) {
+            try {
+                all.add(new Watched(thread));
+            } catch (IOException e) {
+                // The thread has just ended.
+            }
+        }
+    }
+
+    /** The threads of the program and of its child processes. One that is just being started can be missing. */
+    private List<Path> living() {
+        List<Path> threads = new ArrayList<>();
+        List<Long> living = new ArrayList<>(List.of(program));
+        for (int i = 0; i < living.size(); i++) {
+            Path tasks = PROC.resolve(living.get(i) + "/task");
+            try (DirectoryStream<Path> found = Files.newDirectoryStream(tasks)) {
+                for (Path thread : found) {
+                    threads.add(thread);
+                    addChildren(thread, living);
+                }
+            } catch (IOException | DirectoryIteratorException e) {
+                // The process has just ended.
+            }
+        }
+        processes = List.copyOf(living);
+        return threads;
+    }
+
+    private static void addChildren(Path thread, List<Long> living) {
+        Path children = thread.resolve("children");
+        if (!Files.isReadable(children)) {
+            return;
+        }
+        try {
+            for (String child : Files.readString(children).trim().split(" ", -1)) {
+                if (!child.isEmpty() && !living.contains(Long.valueOf(child))) {
+                    living.add(Long.valueOf(child));
+                }
+            }
+        } catch (IOException e) {
+            // The thread has just ended.
+        }
+    }
+
+    /** The process of the program, followed by its child processes. */
+    List<Long> processes() {
+        return processes;
+    }
+
+    /**
+     * Whether there was a moment during this call at which all threads slept. One look is not
+     * enough for several threads, since a thread may wake another one that was checked before. So
+     * no thread may have run between two looks. Between these looks no thread can start another one
+     * either, so that all threads are found then.
+     */
+    boolean areAsleep() {
+        try {
+            for (Watched thread : all) {
+                if (!isAsleep(thread)) {
+                    return false;
+                }
+            }
+            String lastStarted = lastStarted();
+            boolean complete = lastStarted.equals(lastKnown);
+            if (complete && all.size() == 1) {
+                return true;
+            }
+            if (!complete) {
+                find();
+            }
+            for (Watched thread : all) {
+                thread.before = read(thread.schedule);
+            }
+            if (!complete
+                    && !living().equals(
+                                    all.stream().map(thread -> thread.folder).toList())) {
+                return false;
+            }
+            for (Watched thread : all) {
+                if (!isAsleep(thread) || !thread.before.equals(read(thread.schedule))) {
+                    return false;
+                }
+            }
+            if (all.isEmpty() || !lastStarted().equals(lastStarted)) {
+                return false; // it has ended, or a process was started
+            }
+            lastKnown = lastStarted;
+            return true;
+        } catch (IOException e) {
+            find(); // the files of an ended thread cannot be read
+            lastKnown = "";
+            return false;
+        }
+    }
+
+    private String lastStarted() throws IOException {
+        String line = read(load);
+        return line.substring(line.lastIndexOf(' '));
+    }
+
+    /**
+     * A thread that is about to sleep, or to go on, is called asleep before it is, and may stay so
+     * for long on a busy machine. Only its system call tells it from one that sleeps.
+     */
+    private boolean isAsleep(Watched thread) throws IOException {
+        String state = stat(thread)[STATE];
+        return state.equals("S")
+                ? thread.call == null || !read(thread.call).startsWith("running")
+                : state.equals("Z")
+                        && !thread.isOf(program); // its parent has not asked for its end
+    }
+
+    /** The fields of {@code stat} from the state on. The name before it may contain spaces. */
+    private String[] stat(Watched thread) throws IOException {
+        String line = read(thread.stat);
+        return line.substring(line.lastIndexOf(')') + 2).split(" ", 2);
+    }
+
+    private String read(FileChannel file) throws IOException {
+        buffer.clear();
+        int length = file.read(buffer, 0);
+        if (length <= 0) {
+            throw new IOException("the thread has ended");
+        }
+        buffer.flip().get(bytes, 0, length);
+        return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Whether no process has a standard output any more. */
+    boolean haveClosedOutput() {
+        return processes.stream()
+                .map(process -> PROC.resolve(process + "/fd"))
+                .allMatch(files -> Files.isReadable(files)
+                        && Files.notExists(files.resolve("1"), LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** Whether a thread waits for a time of the real clock. */
+    boolean keepTime() {
+        for (Watched thread : all) {
+            try {
+                if (TimedWait.is(Files.readString(thread.folder.resolve("syscall")))) {
+                    return true;
+                }
+            } catch (IOException e) {
+                return false; // it has ended, or the machine does not show it
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void close() throws IOException {
+        load.close();
+        forget();
+    }
+
+    private void forget() {
+        for (Watched thread : all) {
+            thread.close();
+        }
+        all.clear();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.load.nemesis.RandomFault;
+import dev.anachron.load.nemesis.RandomFaultKind;
+import dev.anachron.load.yaml.Trees;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Replaces a leader that does not hear of it and keeps one client, and then lets its old answers arrive. Random faults
+ * rarely meet like this before they have shown another mistake.
+ */
+final class Dethroning {
+    private static final Trees TREES = FaultSampler.TREES;
+
+    private Dethroning() {}
+
+    static boolean isPossible(FaultSampler sampler) {
+        return FaultsByRound.arePossible(sampler)
+                && sampler.configuration().kinds().contains(RandomFaultKind.HOLD)
+                && sampler.configuration().calm().clients().size() > 1;
+    }
+
+    static Experiment draw(Configuration configuration, RandomStream random) {
+        TimeScales scales = configuration.scales();
+        long timeout = scales.timeoutNanos();
+        long atNanos = scales.moment(random.between(timeout, 2 * timeout));
+        long forNanos = Times.rounded(random.between(timeout / 2, 2 * timeout));
+        long laterNanos = scales.moment(
+                atNanos + random.between(0, Math.min(forNanos / 3, 2 * scales.gapNanos())));
+        NodeId client = random.pick(configuration.calm().clients()).settings().id();
+        List<RandomFault> faults = new ArrayList<>(List.of(
+                new RandomFault(
+                        RandomFaultKind.HOLD,
+                        atNanos,
+                        forNanos,
+                        TREES.map("from", "followers", "to", "leader")),
+                new RandomFault(
+                        RandomFaultKind.PARTITION,
+                        atNanos,
+                        forNanos,
+                        TREES.map("from", client, "to", "followers")),
+                new RandomFault(
+                        RandomFaultKind.PARTITION,
+                        laterNanos + scales.latencyNanos(),
+                        forNanos,
+                        TREES.map("from", "leader", "to", "followers"))));
+        Stream.of(random.pick(List.of(RandomFaultKind.TRANSFER, RandomFaultKind.TIMEOUT)))
+                .filter(configuration.kinds()::contains)
+                .forEach(kind -> faults.add(new RandomFault(
+                        kind, laterNanos, SimTime.NEVER, random.pick(configuration.nodes()))));
+        return new Experiment(
+                configuration, random.between(1, 999_999), faults, laterNanos + forNanos + timeout);
+    }
+}

@@ -1,0 +1,261 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ReadPolicies;
+import dev.anachron.history.Operation;
+import dev.anachron.run.bounded.Symptom;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.AppliedEntries;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Watches whether a cluster serves again after the last fault. Reads and changes are watched separately. */
+final class LivenessWatch {
+
+    /** Fewer operations may all fail by chance. */
+    private static final int ATTEMPTS = 4;
+
+    /** So many a client asks by default before it gives up. */
+    private static final int NODES_ASKED = 10;
+
+    /** A time-out that doubles may do so a few more times before a leader is found. */
+    private static final int BACK_OFFS = 16;
+
+    /** The time in which the cluster must serve. */
+    private long quietNanos;
+
+    private long backOffNanos;
+
+    /** The numbers of the faults that never end. */
+    private final BitSet forGood = new BitSet();
+
+    /** The numbers of the other faults that act now. */
+    private final BitSet acting = new BitSet();
+
+    /** The clients whose failures count. */
+    private final Set<NodeId> patient = new HashSet<>();
+
+    private final List<Kind> kinds;
+    private long calmNanos;
+
+    /** Until then, messages that faults have delayed or multiplied may block a link or a queue. */
+    private long drainedNanos;
+
+    private final boolean duplicates;
+
+    /** Stays empty unless every node must catch up. */
+    private final AppliedEntries entries = new AppliedEntries();
+
+    private final boolean catchesUp;
+
+    /** Operations that read, or those that change something. */
+    private static final class Kind {
+        final boolean reads;
+        boolean served;
+        int open;
+
+        /** Those that began since the last fault. */
+        int attempts;
+
+        Kind(boolean reads) {
+            this.reads = reads;
+        }
+    }
+
+    /**
+     * Prepares for a run.
+     *
+     * @param demanded commands of the kinds that must be served
+     */
+    LivenessWatch(Setup setup, List<Command> demanded, long quietNanos) {
+        this.quietNanos = quietNanos;
+        this.duplicates = RequiredPromises.failures(setup).contains(FailureMode.DUPLICATION);
+        setup.clients().stream()
+                .filter(client -> isPatient(client, setup))
+                .forEach(client -> patient.add(client.settings().id()));
+        this.kinds = Stream.of(true, false)
+                .filter(reads -> !patient.isEmpty())
+                .filter(reads -> demanded.stream().anyMatch(one -> one.readsOnly() == reads))
+                .map(Kind::new)
+                .toList();
+        for (int i = 0; i < setup.faults().size(); i++) {
+            forGood.set(i, isForGood(setup.faults().get(i)));
+        }
+        this.catchesUp = !kinds.isEmpty()
+                && forGood.isEmpty()
+                && RequiredPromises.liveness(setup).catchesUp()
+                && !setup.cluster().shards().divided()
+                && setup.faults().stream()
+                        .noneMatch(one -> one.fault().type() == FaultType.REMOVAL);
+    }
+
+    /** Whether a client keeps asking, can find a leader, and has the time to ask every node if it asks again at all. */
+    private static boolean isPatient(ClientPlan client, Setup setup) {
+        Cluster cluster = setup.cluster();
+        Shard shard = cluster.shards().all().get(0);
+        ClientSettings settings = client.settings();
+        boolean finds = cluster.service(shard).writesAnywhere()
+                || !cluster.shards().routers().isEmpty()
+                || (settings.policy() != ReadPolicies.STICKY
+                        && settings.sees().size() == cluster.nodes().size());
+        boolean hasTime = !RequiredPromises.retries(client)
+                || settings.timeoutNanos() / settings.retryNanos()
+                        >= Math.min(shard.nodes().size(), NODES_ASKED);
+        return client.workload() != null && finds && hasTime;
+    }
+
+    static boolean isForGood(PlannedFault planned) {
+        FaultType type = planned.fault().type();
+        boolean instant = type == FaultType.RESTART
+                || type == FaultType.TIMEOUT
+                || type == FaultType.TRANSFER
+                || type == FaultType.MEMBERSHIP
+                || type == FaultType.REMOVAL
+                || !planned.fault().lasts();
+        return !instant && planned.forNanos() == SimTime.NEVER && planned.until() == null;
+    }
+
+    void faultChanged(long atNanos, int fault, boolean lasts) {
+        acting.set(fault, lasts && !forGood.get(fault));
+        calmNanos = atNanos;
+        quietNanos =
+                Math.max(quietNanos, Math.min(SimTime.LAST / BACK_OFFS, backOffNanos) * BACK_OFFS);
+        for (Kind kind : kinds) {
+            kind.served = false;
+            kind.attempts = 0;
+        }
+    }
+
+    void delayed(long arrivalNanos) {
+        if (!acting.isEmpty()) {
+            drainedNanos = Math.max(drainedNanos, arrivalNanos);
+        }
+    }
+
+    /** Answers to copies are copied again. Without copies, a queue that never drains is the protocol's mistake. */
+    void dequeued(long atNanos, long arrivedNanos) {
+        if (duplicates && arrivedNanos <= Math.max(calmNanos, drainedNanos)) {
+            drainedNanos = Math.max(drainedNanos, atNanos);
+        }
+    }
+
+    void noted(long atNanos, NodeId node, Fact fact) {
+        if (catchesUp) {
+            entries.noted(atNanos, node, fact);
+        }
+    }
+
+    void processChanged(NodeId node, TraceEvent.ProcessChanged.Change change) {
+        entries.processChanged(node, change);
+    }
+
+    /** A node has set a longer timer than usual. What faults have made of a time-out is allowed for. */
+    void backedOff(long delayNanos) {
+        backOffNanos = Math.max(backOffNanos, delayNanos);
+    }
+
+    boolean isOverdue(long nowNanos) {
+        return Math.min(quietForNanos(nowNanos), nowNanos - drainedNanos) >= quietNanos;
+    }
+
+    void invoked(NodeId client, Command command) {
+        for (Kind kind : kinds) {
+            if (kind.reads == command.readsOnly() && patient.contains(client)) {
+                kind.open++;
+                kind.attempts++;
+            }
+        }
+    }
+
+    void completed(Operation operation) {
+        for (Kind kind : kinds) {
+            if (kind.reads == operation.command().readsOnly()) {
+                kind.open -= patient.contains(operation.client()) ? 1 : 0;
+                kind.served |= operation.ok() && operation.invokedNanos() >= calmNanos;
+            }
+        }
+    }
+
+    /** For how long no fault has begun or ended; negative while one acts that will end. */
+    long quietForNanos(long nowNanos) {
+        return acting.isEmpty() ? nowNanos - calmNanos : -1;
+    }
+
+    boolean isHealed() {
+        return acting.isEmpty() && forGood.isEmpty();
+    }
+
+    boolean demandsAnything() {
+        return !kinds.isEmpty();
+    }
+
+    /** Whether a demanded operation has succeeded since the last fault. */
+    boolean hasServedAny() {
+        return kinds.stream().anyMatch(kind -> kind.served);
+    }
+
+    boolean hasServed() {
+        for (Kind kind : kinds) {
+            if (!kind.served) {
+                return false;
+            }
+        }
+        return behind() == null;
+    }
+
+    /** A node that has applied nothing of what was new after the last fault; null if there is none. */
+    private AppliedEntries.@Nullable Behind behind() {
+        AppliedEntries.Behind behind = entries.behind();
+        return behind == null || entries.firstNanos(behind.entry() - 1) > calmNanos ? null : behind;
+    }
+
+    /** The stall at this moment; null if there is none. */
+    @Nullable
+    Symptom stall(long nowNanos) {
+        List<Kind> stalled = kinds.stream()
+                .filter(kind -> !kind.served
+                        && (kind.attempts >= ATTEMPTS || (kind.attempts == 0 && kind.open > 0)))
+                .toList();
+        if (!isOverdue(nowNanos)) {
+            return null;
+        }
+        long sinceNanos = Math.max(calmNanos, drainedNanos);
+        if (stalled.isEmpty()) {
+            AppliedEntries.Behind behind = behind();
+            return behind == null || nowNanos - behind.sinceNanos() < quietNanos / 2
+                    ? null
+                    : new Symptom(
+                            Symptom.Kind.LAG,
+                            Scope.LIVENESS,
+                            behind.node() + " has not applied entry " + behind.entry() + " in the "
+                                    + SimTime.span(quietNanos) + " after "
+                                    + SimTime.moment(sinceNanos)
+                                    + ", although all nodes were up and connected.");
+        }
+        String what = stalled.size() > 1 ? "operation" : stalled.get(0).reads ? "read" : "change";
+        return new Symptom(
+                Symptom.Kind.STALL,
+                Scope.LIVENESS,
+                "No " + what + " succeeded in the " + SimTime.span(quietNanos) + " after "
+                        + SimTime.moment(sinceNanos) + ", although "
+                        + (forGood.isEmpty() ? "all nodes were" : "enough nodes were")
+                        + " up and connected.");
+    }
+}

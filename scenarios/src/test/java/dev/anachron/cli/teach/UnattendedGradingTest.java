@@ -1,0 +1,159 @@
+package dev.anachron.cli.teach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Grading on machines that lack something, of code that hangs, and of a whole class. */
+@Tag("long")
+class UnattendedGradingTest {
+    private static final Path RAFT = Path.of("../docs/labs/raft");
+    private static final Path DICE =
+            Path.of("src/test/resources/dev/anachron/cli/raft-lab/dice.py");
+
+    @TempDir
+    private Path folder;
+
+    private String answering = "";
+
+    @BeforeEach
+    void writeLab() throws IOException {
+        answering = Files.readString(RAFT.resolve("python/raft.py"))
+                .replace("\"code\": 11", "\"code\": 20");
+        for (int nodes : List.of(1, 2)) {
+            write("source/" + nodes + ".yaml", """
+    name: reads
+    duration: 1s
+    cluster: { protocol: program, nodes: NODES }
+    clients: [{ name: c1, workload: { register: { reads: 100% } }, rate: 10/s }]
+    expect: { availability: "> 50%" }
+    """.replace("NODES", String.valueOf(nodes)));
+        }
+        write(
+                "source/lab.yaml",
+                "lab: Reads\nsecret: s\ntasks: [{ title: one, scenario: 1.yaml, seeds: 1 }, { title: two, scenario: 2.yaml, seeds: 1 }]");
+    }
+
+    @Test
+    void aClassGetsOneTable() throws Exception {
+        write("class/ann/hand in/raft.py", answering);
+        write("class/ann/__MACOSX/._raft.py", "init_ok");
+        write("class/=bob.py", "def");
+        assertThat(write(
+                                "class/cem.py",
+                                ("#!/usr/bin/env python3\n" + Files.readString(DICE))
+                                        .replace("\n", "\r\n"))
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+        assertThat(output(grade("--submissions", "class"), 0))
+                .contains("[2 of 3] ann: 20 of 20 points");
+        assertThat(Files.readAllLines(folder.resolve("out/grades.csv")))
+                .containsExactly(
+                        "student,points,remark,one,two",
+                        "'=bob,0,,0,0",
+                        "ann,20,,10,10",
+                        "cem,20,,10,10");
+    }
+
+    @Test
+    void aMissingToolCostsNoPoints() throws Exception {
+        write("steps.py", answering);
+        ProcessBuilder steps = grade("--with", "steps.py", "--student", "a");
+        ProcessBuilder waits = grade("--with", DICE.toAbsolutePath().toString(), "--student", "a");
+        Path tools = Files.createDirectory(folder.resolve("tools"));
+        Stream.of(steps, waits).forEach(one -> one.environment().put("PATH", tools.toString()));
+        assertThat(output(steps, 2)).contains("Python 3 cannot be started");
+        Files.createSymbolicLink(
+                tools.resolve("python"),
+                Path.of(output(
+                                new ProcessBuilder(
+                                        "python3", "-c", "import sys; print(sys.executable)"),
+                                0)
+                        .strip()));
+        assertThat(output(waits, 2)).contains("C compiler", "work in steps");
+        assertThat(folder.resolve("out")).doesNotExist();
+        assertThat(output(steps, 0)).contains("20 of 20 points");
+    }
+
+    @Test
+    void aSignalEndsAllAndLeavesThePointsSoFar() throws Exception {
+        write(
+                "hangs.py",
+                answering.replace(
+                        "= me, peers",
+                        "= me, peers\n        while peers: open('hanging', 'w').close()"));
+        Process grading = grade("--with", "hangs.py", "--student", "a").start();
+        while (grading.isAlive() && !Files.exists(folder.resolve("hanging"))) {
+            Thread.sleep(20);
+        }
+        List<ProcessHandle> nodes = grading.descendants().toList();
+        grading.destroy();
+        assertThat(grading.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        assertThat(nodes).isNotEmpty().allMatch(node -> node.info().command().isEmpty());
+        assertThat(folder.resolve("out/results.json"))
+                .content()
+                .contains("\"score\" : 10", "was stopped before this task");
+    }
+
+    /** A stand-in takes the place of apt-get. */
+    @Test
+    @Tag("package")
+    @EnabledIfSystemProperty(named = "anachron.package", matches = ".+")
+    void theScriptsForGradescopeWriteItsResults() throws Exception {
+        Path zip = Path.of(System.getProperty("anachron.package"));
+        Files.copy(zip, folder.resolve("source").resolve(zip.getFileName()));
+        write("source/setup.sh", Files.readString(RAFT.resolve("gradescope/setup.sh")));
+        write("run_autograder", Files.readString(RAFT.resolve("gradescope/run_autograder")));
+        write("submission/raft.py", answering);
+        write("submission_metadata.json", "{\"users\": [{\"email\": \"ann@example.org\"}]}");
+        assertThat(output(
+                        new ProcessBuilder(
+                                        "bash",
+                                        "-c",
+                                        "apt-get() { :; }; export -f apt-get; bash source/setup.sh && XDG_CACHE_HOME=/dev/null bash run_autograder")
+                                .directory(folder.toFile()),
+                        0))
+                .contains("ann@example.org");
+        assertThat(folder.resolve("results/results.json")).content().contains("\"score\" : 20");
+    }
+
+    private ProcessBuilder grade(String... options) {
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.anachron.cli.Main",
+                "grade",
+                "source/lab.yaml",
+                "--out",
+                "out");
+        builder.command().addAll(List.of(options));
+        return builder.directory(folder.toFile());
+    }
+
+    private static String output(ProcessBuilder command, int exitCode) throws Exception {
+        Process process = command.redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isEqualTo(exitCode);
+        return said.replaceAll("\\s+", " ");
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).resolveSibling("."));
+        return Files.writeString(folder.resolve(name), text);
+    }
+}

@@ -1,0 +1,207 @@
+package dev.anachron.check.observed;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Decides whether a store had the time to show a write. Before that, a read that lacks it is only stale.
+ *
+ * <p>Taking every last read as final would blame a correct store for a lagging replica.
+ *
+ * <p>In a store without a leader no node is in charge, so a read at one of several nodes proves no loss.
+ *
+ * <p>A cluster's only node must show a write as soon as it has restarted.
+ */
+final class SettlingTimes {
+    /** The time that the node in charge gets, after the write and after the last fault. */
+    static final long OF_NODE_NANOS = SimTime.millis(500);
+
+    /** The time that replicas get, as for {@code convergence}. */
+    static final long OF_REPLICAS_NANOS = SimTime.SECOND;
+
+    /** These keep a store from recovering for as long as they last. Other faults disturb it when they begin and end. */
+    private static final List<FaultType> LASTING = List.of(
+            FaultType.PARTITION,
+            FaultType.LOSS,
+            FaultType.DELAY,
+            FaultType.JAM,
+            FaultType.HOLD,
+            FaultType.CORRUPTION,
+            FaultType.BANDWIDTH,
+            FaultType.SLOWNESS,
+            FaultType.BYZANTINE);
+
+    private final Dossier run;
+    private final List<Interval> disturbed;
+    private final List<Interval> someDown;
+    private final Map<NodeId, List<Interval>> down = new LinkedHashMap<>();
+
+    /** By node, the times at which it acknowledged changes, in order. */
+    private final Map<NodeId, List<Long>> acknowledgements = new LinkedHashMap<>();
+
+    /** By object, the calls of the reads that missed nothing, in order. */
+    private final Map<String, List<Long>> freshReads = new LinkedHashMap<>();
+
+    SettlingTimes(Dossier run) {
+        this.run = run;
+        List<Interval> times = new ArrayList<>();
+        run.timeline()
+                .faults()
+                .forEach(fault ->
+                        add(fault, LASTING.contains(fault.began().description().type()), times));
+        for (Span<ProcessChanged> stop : run.timeline().stops()) {
+            NodeId node = stop.began().node();
+            boolean crash = stop.began().change() == ProcessChanged.Change.CRASHED;
+            if (run.trace().shards().home(node) != null) {
+                add(stop, !crash, times);
+                if (crash) {
+                    down.computeIfAbsent(node, unused -> new ArrayList<>())
+                            .add(new Interval(stop.fromNanos(), stop.toNanos()));
+                }
+            }
+        }
+        this.disturbed = Interval.union(times);
+        this.someDown =
+                Interval.union(down.values().stream().flatMap(List::stream).toList());
+        ObservedObject.of(run).stream()
+                .flatMap(ObservedObject::acknowledged)
+                .forEach(change -> acknowledgements
+                        .computeIfAbsent(node(change), unused -> new ArrayList<>())
+                        .add(change.returnedNanos()));
+        acknowledgements.values().forEach(Collections::sort);
+    }
+
+    private static void add(Span<?> span, boolean lasting, List<Interval> times) {
+        times.add(new Interval(span.fromNanos(), lasting ? span.toNanos() : span.fromNanos()));
+        if (span.ended() != null) {
+            times.add(new Interval(span.toNanos(), span.toNanos()));
+        }
+    }
+
+    static NodeId node(Operation operation) {
+        return Objects.requireNonNullElse(operation.servedBy(), operation.client());
+    }
+
+    /** Whether nothing disturbed the store during a read, and for this long before it. */
+    boolean isCalm(Operation read, long nanos) {
+        return !new Interval(read.invokedNanos() - nanos, read.returnedNanos()).overlaps(disturbed);
+    }
+
+    /** Whether the node that acknowledged a write crashed between that and a read. */
+    boolean crashedBetween(Operation write, Operation read) {
+        return crashBetween(write, read) != null;
+    }
+
+    private @Nullable Interval crashBetween(Operation write, Operation read) {
+        List<Interval> crashes = down.getOrDefault(node(write), List.of());
+        int before = firstIndex(crashes, crash -> crash.fromNanos() >= read.returnedNanos());
+        return before > 0 && crashes.get(before - 1).fromNanos() >= write.invokedNanos()
+                ? crashes.get(before - 1)
+                : null;
+    }
+
+    /** Whether the node of a read is in charge of a write, because it acknowledged it or took over, and has recovered. */
+    boolean mustShow(Operation read, Operation write) {
+        NodeId node = node(read);
+        boolean alone = run.trace().shards().of(read.command().key()).nodes().equals(List.of(node));
+        if ((run.history().circumstances().leaderless() && !alone) || node.equals(read.client())) {
+            return false;
+        }
+        Interval crash = crashBetween(write, read);
+        Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
+        boolean calm = since.nanos() >= OF_NODE_NANOS && isCalm(read, OF_NODE_NANOS);
+        if (!node.equals(node(write))) {
+            boolean retired =
+                    !acknowledges(node(write), read.invokedNanos() - OF_NODE_NANOS, SimTime.NEVER);
+            return calm
+                    && retired
+                    && (crash != null || hasTakenOver(read, write))
+                    && !isShownElsewhere(read);
+        } else if (crash != null) {
+            return calm || alone || acknowledges(node, crash.toNanos(), read.invokedNanos());
+        }
+        if (write.command() instanceof Command.Add add && isInSum(add, write, read)) {
+            return true;
+        }
+        // In a set that merges, a removal concerns only the insertions that its node has.
+        boolean mayBeVoid =
+                write.command() instanceof Command.Remove && acknowledgements.size() > 1;
+        return calm
+                && !mayBeVoid
+                && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(someDown);
+    }
+
+    /** Whether another read of the object has just lacked nothing, as on the other side of a split brain. */
+    private boolean isShownElsewhere(Operation read) {
+        return hasAny(
+                freshReads.computeIfAbsent(read.command().key(), this::freshReadsOf),
+                read.invokedNanos() - OF_NODE_NANOS,
+                read.invokedNanos());
+    }
+
+    private List<Long> freshReadsOf(String key) {
+        return ObservedStaleness.of(run).stream()
+                .filter(one -> one.missed() == 0 && one.read().command().key().equals(key))
+                .map(one -> one.read().invokedNanos())
+                .toList();
+    }
+
+    /** Whether the node of a read has taken writes since a fault, or has had the time to catch up after its own restart. */
+    private boolean hasTakenOver(Operation read, Operation write) {
+        Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
+        return (since.overlaps(disturbed)
+                        && acknowledges(node(read), since.fromNanos(), since.toNanos()))
+                || (new Interval(0, read.invokedNanos())
+                                .overlaps(down.getOrDefault(node(read), List.of()))
+                        && since.nanos() >= OF_REPLICAS_NANOS
+                        && isCalm(read, OF_REPLICAS_NANOS));
+    }
+
+    /** Whether a node has applied its own recent addition. Otherwise that could stand in for an older one that is lost. */
+    private boolean isInSum(Command.Add add, Operation addition, Operation read) {
+        return add.answers()
+                ? addition.value() instanceof Value.Int told
+                        && read.value() instanceof Value.Int shown
+                        && add.delta() > 0
+                        && told.number() <= shown.number()
+                        && isCalm(read, OF_NODE_NANOS)
+                : !down.isEmpty() && isCalm(read, OF_NODE_NANOS);
+    }
+
+    private boolean acknowledges(NodeId node, long afterNanos, long untilNanos) {
+        return hasAny(acknowledgements.getOrDefault(node, List.of()), afterNanos, untilNanos);
+    }
+
+    private static boolean hasAny(List<Long> times, long afterNanos, long untilNanos) {
+        int first = firstIndex(times, nanos -> nanos > afterNanos);
+        return first < times.size() && times.get(first) <= untilNanos;
+    }
+
+    /** When a node last crashed; -1 if none did. */
+    long lastCrashNanos() {
+        return down.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Interval::fromNanos)
+                .max()
+                .orElse(-1);
+    }
+}
