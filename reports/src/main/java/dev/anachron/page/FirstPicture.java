@@ -10,11 +10,9 @@ import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.player.Recording;
 import dev.anachron.report.Judged;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the picture of the first screen. */
 public final class FirstPicture {

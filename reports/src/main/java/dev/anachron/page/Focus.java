@@ -16,9 +16,6 @@ import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.picture.view.timeline.Highlights;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decisive moment of a run that broke a promise.

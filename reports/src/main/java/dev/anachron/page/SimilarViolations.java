@@ -15,9 +15,6 @@ import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds all operations with the same kind of error, so that pictures can mark each of them. */
 final class SimilarViolations {

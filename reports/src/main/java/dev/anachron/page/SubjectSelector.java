@@ -16,9 +16,6 @@ import dev.anachron.scenario.Sentence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the subject of a run's picture if it is not a wrong operation. */
 public final class SubjectSelector {

@@ -23,9 +23,6 @@ import dev.anachron.report.Steps;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Span;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a promise held: by the rule that a node followed here and not in the variant that broke it, and by what an

@@ -13,13 +13,11 @@ import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
 import dev.anachron.scenario.Sentence.Words;
 import dev.anachron.scenario.Told;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The answer to the question, word for word. */
 class ReplyTest {

@@ -9,6 +9,7 @@ import dev.anachron.load.knob.Knob;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.measured.MeasuredFiles;
 import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.section.LessonValues;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.variant.InVariant;
@@ -35,9 +36,6 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Told;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Place;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +43,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a {@link Scenario} from YAML. The text becomes a tree, to which the changes of the
@@ -293,6 +292,9 @@ public final class ScenarioLoader {
                             + resolved.length() + " characters; expected at most "
                             + TreeParser.LARGEST);
             problems.throwIfAny();
+        }
+        if (source.file() && root.find("written-for") == null) {
+            LessonValues.notice(root, problems);
         }
         List<String> notices = new ArrayList<>(problems.notices());
         notices.addAll(new Ineffective(overrides.sets(), this::withOnly).notices(root, selected));

@@ -9,9 +9,6 @@ import dev.anachron.protocol.Protocols;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocols of the user: every class in a jar, a folder of classes or a source file that

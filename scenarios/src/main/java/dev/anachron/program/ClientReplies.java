@@ -15,10 +15,8 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a program's messages to clients into responses. */
 record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload workload) {

@@ -9,10 +9,8 @@ import dev.anachron.program.maelstrom.ProgramMessage;
 import dev.anachron.program.maelstrom.Topology;
 import dev.anachron.program.maelstrom.WireValues;
 import dev.anachron.spi.NodeContext;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The messages {@code init} and {@code topology} to one process. With {@code as-maelstrom}, each waits for the answers before it (Maelstrom's db.clj). */
 final class Handshake {

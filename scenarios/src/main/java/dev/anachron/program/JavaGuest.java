@@ -8,11 +8,6 @@ import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.facts.FactLine;
 import dev.anachron.program.language.JavaValues;
 import dev.anachron.result.JsonTree;
-
-import org.jspecify.annotations.Nullable;
-
-import tools.jackson.databind.JsonNode;
-
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
@@ -29,6 +24,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** One start of a {@link JavaProgram}. The public static methods are for its rewritten classes. */
 public final class JavaGuest implements Guest {

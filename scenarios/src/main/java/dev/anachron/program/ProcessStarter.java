@@ -12,9 +12,6 @@ import dev.anachron.program.process.TemporaryFolders;
 import dev.anachron.program.process.Threads;
 import dev.anachron.program.process.VirtualClock;
 import dev.anachron.spi.NodeContext;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the processes of one run, and owns their files. */
 final class ProcessStarter {

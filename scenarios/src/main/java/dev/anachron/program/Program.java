@@ -7,9 +7,6 @@ import dev.anachron.program.language.GoPackage;
 import dev.anachron.program.language.Interpreters;
 import dev.anachron.program.process.SteppedProcess;
 import dev.anachron.program.process.TemporaryFolders;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A program that the user named on the command line.

@@ -11,13 +11,11 @@ import dev.anachron.program.maelstrom.RawObject;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A node's simulated disk, which its program uses by messages. It maps texts to JSON values, and each save is one record. */
 final class ProgramDisk {

@@ -26,9 +26,6 @@ import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.LogLine;
 import dev.anachron.trace.TraceEvent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node that is a process of the user's program. It receives one message at a time. Everything

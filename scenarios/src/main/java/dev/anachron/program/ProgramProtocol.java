@@ -23,9 +23,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.StepRule;
 import dev.anachron.spi.StepRules;
 import dev.anachron.trace.LogLine;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +31,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes that are processes of the user's program, which uses Maelstrom's protocol on its standard

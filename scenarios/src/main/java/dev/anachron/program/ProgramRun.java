@@ -15,9 +15,6 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.LogLine;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -30,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of one run with the data that they share: the services, and the requests of

@@ -5,9 +5,6 @@ import dev.anachron.guest.Guest;
 import dev.anachron.program.process.Patience;
 import dev.anachron.program.process.ProcessSetup;
 import dev.anachron.program.process.SteppedProcess;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
 
 /** A program that works in steps, with those of its processes that wait to be another node. */
 final class SteppedProgram {

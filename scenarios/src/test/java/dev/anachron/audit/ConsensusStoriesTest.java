@@ -19,15 +19,13 @@ import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stories of logs, votes and ballots name the decision that went wrong, and a diagram shows it. */
 @Tag("long")

@@ -18,16 +18,14 @@ import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.trace.FaultType;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stories of locks, sessions, watches, logical clocks, generals and users' protocols, and proofs of {@code check}. */
 @Tag("long")

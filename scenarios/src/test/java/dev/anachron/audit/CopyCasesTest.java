@@ -18,18 +18,16 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The stories of wrong reads, lost writes, duplicates and divergence are true, name the mechanism, and can be drawn. */
 @Tag("slow")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Dossier;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.library.Library;
@@ -17,11 +18,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
+import dev.anachron.trace.Reason;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +33,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * No sentence without a check. For each component of each kind of claim, some small run must have a claim that the auditor
@@ -136,6 +136,14 @@ class EveryClaimIsCheckedTest {
     private void sample(Sample sample) {
         Judged told = Judgement.within(BUDGET, sample.simulated());
         Map<Class<?>, Integer> tried = new HashMap<>();
+        // Only the story of a promise that held tells of a wait in this way.
+        told.run().trace().reasons().stream()
+                .filter(one -> one.kind() == Reason.Kind.WAITS)
+                .limit(1)
+                .forEach(reason -> falsify(
+                        Reasons.claim(reason, ""),
+                        claim -> new PathAuditor(told.run().trace())
+                                .isTrue((dev.anachron.explain.Path) claim)));
         Stream.concat(told.explained().stream(), told.limits().stream())
                 .distinct()
                 .forEach(finding -> sample(sample.name(), told, finding, tried));
@@ -153,12 +161,7 @@ class EveryClaimIsCheckedTest {
             }
             Auditor auditor = Auditor.of(claim, finding, run);
             Predicate<Claim> isTrue = auditor::isTrue;
-            if (isTrue.test(claim)) {
-                sampled.add(kind);
-                open.removeIf(component -> Falsifier.falsified(claim, component)
-                        .anyMatch(other -> rejects(isTrue, other)));
-                unchecked.values().removeIf(List::isEmpty);
-            } else {
+            if (!falsify(claim, isTrue)) {
                 problems.add(name + ": false " + kind.getSimpleName() + ": "
                         + new Narrator(judged.dossier()).sentence(claim).text());
             }
@@ -185,5 +188,19 @@ class EveryClaimIsCheckedTest {
         return value instanceof List<?> list
                 ? list.stream().flatMap(EveryClaimIsCheckedTest::within)
                 : Stream.empty();
+    }
+
+    /** Notes which components of a true claim are checked; false if it is not true. */
+    private boolean falsify(Claim claim, Predicate<Claim> isTrue) {
+        if (!isTrue.test(claim)) {
+            return false;
+        }
+        sampled.add(claim.getClass());
+        unchecked
+                .getOrDefault(claim.getClass(), new ArrayList<>())
+                .removeIf(component -> Falsifier.falsified(claim, component)
+                        .anyMatch(other -> rejects(isTrue, other)));
+        unchecked.values().removeIf(List::isEmpty);
+        return true;
     }
 }

@@ -20,11 +20,6 @@ import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs that a reader can check by hand, with the answers that are right. Some are scenarios of the catalogue, the

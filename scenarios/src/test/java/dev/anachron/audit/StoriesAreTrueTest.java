@@ -23,18 +23,16 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What a story says is so, and so is what follows it about other runs. {@code -Danachron.stories=2000}

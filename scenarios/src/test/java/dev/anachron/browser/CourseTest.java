@@ -1,13 +1,11 @@
 package dev.anachron.browser;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.library.Library;
@@ -33,12 +31,6 @@ import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +38,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A site as a student uses it. */
 @ExtendWith(Screens.class)

@@ -5,24 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
-
 import dev.anachron.library.Library;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
+import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Judgement;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +23,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripted lessons, the questions about a report, and an embedded run. */
 @ExtendWith(Screens.class)
@@ -195,5 +193,12 @@ class LessonTest {
             opened.settle();
             assertThat(page.frames().get(1).evaluate(Student.ALL_IN_SIGHT)).isEqualTo(true);
         }
+    }
+
+    @Test
+    void theExampleOfTheManualIsALesson() throws Exception {
+        assertThat(LessonScript.read(SourceFiles.read("../docs/examples/my-steps.yaml", "steps"))
+                        .steps())
+                .hasSize(4);
     }
 }

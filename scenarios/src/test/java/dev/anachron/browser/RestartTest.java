@@ -2,11 +2,10 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
-import java.util.Arrays;
 
 /** A page is started again without a reload, and nothing is left of what was there before. */
 @ExtendWith(Screens.class)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
@@ -18,18 +17,16 @@ import dev.anachron.run.Runs;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
-
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /** A reader takes over a run. */
 @ExtendWith(Screens.class)

@@ -3,17 +3,15 @@ package dev.anachron.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.terminal.Exit;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** No search excuses nodes that spin, or nodes that do nothing. */
 @Tag("long")

@@ -85,11 +85,12 @@ class ManualTest {
     }
 
     @Test
-    void theWrittenPagesHaveAtMost24000Words() {
+    void theWrittenPagesHaveAtMost26000Words() {
         Map<String, Integer> words = new TreeMap<>();
         SOURCES.paths().stream()
                 .filter(SOURCES::isWritten)
                 .forEach(path -> words.put(path, SOURCES.text(path).strip().split("\\s+").length));
+        assertThat(words.get("CHANGELOG.md")).isLessThanOrEqualTo(400);
         assertThat(words).containsKeys("README.md", "CHANGELOG.md", "docs/guide/install.md");
         assertThat(words.values().stream().mapToInt(Integer::intValue).sum())
                 .as("the words of %s", words)

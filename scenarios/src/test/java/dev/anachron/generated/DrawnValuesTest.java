@@ -18,12 +18,6 @@ import dev.anachron.protocol.Protocols;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.trace.States;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +25,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The value in a film is the one that the node holds, and that a read of its copy returns. */
 @Tag("slow")

@@ -9,15 +9,13 @@ import dev.anachron.spi.StepRule;
 import dev.anachron.step.StepMonitor;
 import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.Trace;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Correct protocols keep their rules of single steps in any scenario. {@code -Danachron.steps=5000} tries more of them. */
 @Tag("long")

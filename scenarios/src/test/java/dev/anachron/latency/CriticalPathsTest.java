@@ -12,12 +12,10 @@ import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.Trace;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.EnumMap;
 import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two writes reach one node at once. The second waits for the first one's work and flush, and then needs its own. */
 class CriticalPathsTest {

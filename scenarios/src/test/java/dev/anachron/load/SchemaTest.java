@@ -7,12 +7,10 @@ import dev.anachron.generated.Document;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
 import dev.anachron.load.document.ScenarioSchema;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;

@@ -14,17 +14,15 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.ReportSummary;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /** The first screen of a scenario without an author's text says what happened and why, in words. */
 @Tag("slow")

@@ -1,7 +1,4 @@
 duration: 3s
-cluster: { protocol: quorum, nodes: 3 }
-clients: [{ name: a, sees: n1 }, { name: b, sees: n2 }]
-script:
-  - { at: 100ms, client: a, add: { likes: 1 } }
-  - { at: 100ms, client: b, add: { likes: 1 } }
-  - { at: 1s, client: a, read: likes }
+cluster: { protocol: gossip, nodes: 2, settings: { bugs: [greatest-sum] } }
+clients: [{ name: a, sees: n1, workload: { counter: { sums: false } }, rate: 10/s }, { name: b, sees: n2, workload: { counter: { sums: false } }, rate: 10/s }]
+expect: { lost-additions: "= 0" }

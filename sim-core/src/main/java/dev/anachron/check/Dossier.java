@@ -9,14 +9,12 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.Trace;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input of checkers: the history that the clients saw, and the trace of the run. Results that

@@ -8,11 +8,9 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What broke a promise, with the role of each operation. Stories and pictures start from this, never from a checker's name. */
 public sealed interface Violation {

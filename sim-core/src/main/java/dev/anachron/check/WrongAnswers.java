@@ -12,14 +12,12 @@ import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the change that an answer should have shown. */
 public final class WrongAnswers {

@@ -9,9 +9,6 @@ import dev.anachron.trace.Disturbance.Effect;
 import dev.anachron.trace.JournalEntry;
 import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the causes that a run with a whole trace needs: the faults behind late messages, and the reasons and logs of nodes. */
 final class CauseRecorder {

@@ -11,13 +11,11 @@ import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Response;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Records the operations of clients with their true times, in the history and in the trace. */
 final class HistoryRecorder implements OperationLog {

@@ -36,9 +36,6 @@ import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.workload.Recipe;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -52,6 +49,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated world of one run: its clock and queue, its network, processes and faults. One thread makes one event

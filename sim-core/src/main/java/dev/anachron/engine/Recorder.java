@@ -25,11 +25,9 @@ import dev.anachron.trace.LeaderEvents;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.WaitingRequests;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records all events. It adds each one to the run's hash, which costs little, and passes it to the

@@ -20,11 +20,9 @@ import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process: it does one thing at a time. Work waits in a backlog; while the process is frozen,

@@ -5,14 +5,12 @@ import dev.anachron.spi.NodeState.Field;
 import dev.anachron.spi.NodeState.Lease;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.States;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records how the states of nodes change, after each of their handlers. At moments that are not

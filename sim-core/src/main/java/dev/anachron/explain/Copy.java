@@ -10,10 +10,8 @@ import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about the copies of a change: which nodes had it, and how they got or lost it. */
 public sealed interface Copy extends Claim {

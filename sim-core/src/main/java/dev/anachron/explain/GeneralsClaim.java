@@ -8,12 +8,10 @@ import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about the {@link OralMessage oral messages} of one instance. */
 public sealed interface GeneralsClaim extends Claim {

@@ -6,10 +6,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about why clients had to wait, or leaders changed. */
 public sealed interface OutageClaim extends Claim

@@ -2,10 +2,8 @@ package dev.anachron.explain;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about a stretch of time: where messages ended, and what nodes waited for. */
 public sealed interface Path extends Claim {

@@ -6,10 +6,8 @@ import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Sent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peers that a node or client asked, each with the recorded end of its message.

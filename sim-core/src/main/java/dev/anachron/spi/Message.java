@@ -2,10 +2,8 @@ package dev.anachron.spi;
 
 import dev.anachron.base.Described;
 import dev.anachron.base.RandomStream;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message from one node or client to another. The messages of a protocol are records of one sealed interface. Each

@@ -2,10 +2,8 @@ package dev.anachron.spi;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One participant of a protocol. Its handlers are called one after the other, and each runs to its end. A handler

@@ -10,9 +10,6 @@ import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -22,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Divides the time up to an event by walking back along its causes. The parts add up exactly, for any protocol. */
 public final class CriticalPaths {

@@ -5,10 +5,8 @@ import dev.anachron.base.Value;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states of nodes during a run, as they describe themselves: every change of a field, in the

@@ -11,10 +11,8 @@ import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Timer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One event. The set of kinds is closed, so that readers of a trace know all of them. */
 public sealed interface TraceEvent {

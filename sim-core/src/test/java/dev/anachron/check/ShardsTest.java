@@ -17,17 +17,15 @@ import dev.anachron.spi.Request;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Terms, positions and versions of different shards have nothing to do with each other: the same run is

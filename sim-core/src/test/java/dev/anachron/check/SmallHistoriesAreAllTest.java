@@ -11,11 +11,6 @@ import dev.anachron.base.Version;
 import dev.anachron.check.SmallHistories.Written;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +18,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@link SmallHistories} leaves nothing out but second reads of what nobody wrote, and shows nothing twice. */
 @Tag("long")

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 class WrongAnswersTest {
     /** A single copy lacks what was taken out, so this item proves nothing. */

@@ -21,15 +21,13 @@ import dev.anachron.protocol.zab.Ensembles;
 import dev.anachron.testing.Golden;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Why clients waited, and why they got wrong answers, in random runs: word for word, as people read it. After a change on

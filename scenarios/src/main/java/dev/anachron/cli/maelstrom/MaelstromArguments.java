@@ -12,17 +12,14 @@ import dev.anachron.program.maelstrom.MaelstromWorkload;
 import dev.anachron.program.maelstrom.Topology;
 import dev.anachron.run.TransactionJudgement;
 import dev.anachron.text.Nearest;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /** The options of {@code maelstrom test} that decide a run, with Maelstrom's defaults. */
 final class MaelstromArguments {

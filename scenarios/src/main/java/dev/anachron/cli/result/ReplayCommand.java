@@ -11,12 +11,10 @@ import dev.anachron.result.StoredResult;
 import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression;
 import dev.anachron.run.replay.Replay;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-
 import java.nio.file.Path;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code anachron replay}: repeats a run and compares the results. */
 @Command(name = "replay", description = "Repeats the run of a result and compares the hashes.")

@@ -30,19 +30,16 @@ import dev.anachron.search.odds.ResampledRuns;
 import dev.anachron.store.TraceStores;
 import dev.anachron.text.Nearest;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code anachron run}: runs a scenario and writes the result to a folder. */
 @Command(name = "run", description = "Runs a scenario and writes its result folder.")

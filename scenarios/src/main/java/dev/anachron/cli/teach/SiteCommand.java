@@ -35,13 +35,6 @@ import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
 import dev.anachron.text.UnreadableFileException;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -56,6 +49,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code anachron site}: writes the catalogue as web pages that a course can publish. */
 @Command(

@@ -2,11 +2,9 @@ package dev.anachron.load.course;
 
 import dev.anachron.load.Source;
 import dev.anachron.spi.Spelling;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A course: scenarios in teaching order, and which data needs which level of consistency.

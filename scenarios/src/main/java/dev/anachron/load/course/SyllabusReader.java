@@ -20,14 +20,12 @@ import dev.anachron.load.yaml.Trees;
 import dev.anachron.spi.Spelling;
 import dev.anachron.text.Place;
 import dev.anachron.text.UnreadableFileException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a syllabus, or one exercise of it. */
 public final class SyllabusReader {

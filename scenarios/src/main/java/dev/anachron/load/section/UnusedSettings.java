@@ -23,14 +23,12 @@ import dev.anachron.spi.Requirement.Situation;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.WorkloadKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the keys that cannot have an effect in a set-up. It looks only at those that the author wrote, not at those of a

@@ -8,10 +8,8 @@ import dev.anachron.program.maelstrom.RawObject;
 import dev.anachron.program.maelstrom.WireValues;
 import dev.anachron.spi.Spelling;
 import dev.anachron.text.Nearest;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A line of standard error in which a program notes a fact. Maelstrom only logs such lines. */
 public final class FactLine {

@@ -10,9 +10,6 @@ import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Store;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The entries that the programs of a run have noted, with the clients' requests in them. It gives answers the versions that Maelstrom's protocol lacks. */
 public final class NotedLogs {

@@ -6,9 +6,6 @@ import dev.anachron.program.process.ProcessSetup;
 import dev.anachron.program.process.VirtualClock;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.text.Resources;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -21,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A started Python that forks the nodes of one run at a time; see {@code fork_server.py}. It never runs the program, so it holds no state of a run. */
 public final class ForkServer {

@@ -1,9 +1,6 @@
 package dev.anachron.program.language;
 
 import dev.anachron.program.process.Threads;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.Deque;
 import java.util.List;
@@ -11,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The fork servers of a program that no run uses at present. They end when no further run has come for a moment. */
 public final class ForkServers {

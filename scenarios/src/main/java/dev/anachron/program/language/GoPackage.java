@@ -2,9 +2,6 @@ package dev.anachron.program.language;
 
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.process.VirtualClock;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The sources of a program in Go: a folder with a package, or one file. The user's own {@code go} builds them. */
 public record GoPackage(Path place) {

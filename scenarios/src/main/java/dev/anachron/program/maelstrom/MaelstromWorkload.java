@@ -8,12 +8,10 @@ import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.guest.MisbehavedProgramException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A workload of Maelstrom (its workloads.md): its requests, and the commands to which they

@@ -3,10 +3,8 @@ package dev.anachron.program.maelstrom;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message as a program wrote it.

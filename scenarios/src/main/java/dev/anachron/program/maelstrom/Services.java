@@ -3,14 +3,12 @@ package dev.anachron.program.maelstrom;
 import dev.anachron.base.RandomStream;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that Maelstrom gives to nodes (its services.md). They never fail, and faults do not reach them.

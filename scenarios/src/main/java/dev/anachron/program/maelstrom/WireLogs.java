@@ -7,7 +7,6 @@ import dev.anachron.base.LogRequest.Entry;
 import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

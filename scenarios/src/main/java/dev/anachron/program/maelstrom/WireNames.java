@@ -2,13 +2,11 @@ package dev.anachron.program.maelstrom;
 
 import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What the programs of one run call the scenario's objects, its clients and a missing value. No two get the same name. */
 public final class WireNames {

@@ -7,12 +7,10 @@ import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of Maelstrom's workloads with transactions: lists of {@code [function, key, value]}. */
 enum WireTransactions {

@@ -3,10 +3,8 @@ package dev.anachron.program.maelstrom;
 import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.guest.MisbehavedProgramException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Translates between values and the JSON of programs. */
 public final class WireValues {

@@ -2,9 +2,6 @@ package dev.anachron.program.process;
 
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** The process of one node. */
 public final class RunningProgram implements Guest {

@@ -1,9 +1,6 @@
 package dev.anachron.program.process;
 
 import dev.anachron.program.facts.FactLine;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -11,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the standard error of a process. It goes to a file, so that the process never waits for a reader. */
 final class StandardError implements AutoCloseable {

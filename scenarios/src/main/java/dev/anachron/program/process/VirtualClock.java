@@ -2,9 +2,6 @@ package dev.anachron.program.process;
 
 import dev.anachron.guest.Guest;
 import dev.anachron.text.Resources;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteOrder;
@@ -16,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clock of one program: a page of memory that a small library inside the program reads

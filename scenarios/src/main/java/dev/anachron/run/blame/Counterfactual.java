@@ -27,9 +27,6 @@ import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.Span;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
@@ -44,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether other set-ups have the same kind of violation with the same seed.

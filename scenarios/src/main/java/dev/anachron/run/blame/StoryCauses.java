@@ -15,15 +15,13 @@ import dev.anachron.run.bounded.Recording;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Repeats a run without each of its faults, and without all, for the sentences that follow its stories. */
 public final class StoryCauses {

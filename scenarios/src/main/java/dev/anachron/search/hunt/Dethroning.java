@@ -30,11 +30,19 @@ final class Dethroning {
         TimeScales scales = configuration.scales();
         long timeout = scales.timeoutNanos();
         long atNanos = scales.moment(random.between(timeout, 2 * timeout));
-        long forNanos = Times.rounded(random.between(timeout / 2, 2 * timeout));
+        long forNanos = Times.rounded(random.between(timeout / 2, 5 * timeout / 4));
         long laterNanos = scales.moment(
                 atNanos + random.between(0, Math.min(forNanos / 3, 2 * scales.gapNanos())));
-        NodeId client = random.pick(configuration.calm().clients()).settings().id();
+        List<NodeId> clients = random.shuffled(configuration.calm().clients().stream()
+                .map(one -> one.settings().id())
+                .toList());
         List<RandomFault> faults = new ArrayList<>(List.of(
+                // A leader hands over only to a follower that has confirmed all its writes.
+                new RandomFault(
+                        RandomFaultKind.PARTITION,
+                        Math.max(0, atNanos - 5 * scales.latencyNanos()),
+                        forNanos,
+                        TREES.map("from", clients.subList(1, clients.size()), "to", "leader")),
                 new RandomFault(
                         RandomFaultKind.HOLD,
                         atNanos,
@@ -44,13 +52,16 @@ final class Dethroning {
                         RandomFaultKind.PARTITION,
                         atNanos,
                         forNanos,
-                        TREES.map("from", client, "to", "followers")),
+                        TREES.map("from", clients.get(0), "to", "followers")),
                 new RandomFault(
                         RandomFaultKind.PARTITION,
                         laterNanos + scales.latencyNanos(),
                         forNanos,
                         TREES.map("from", "leader", "to", "followers"))));
-        Stream.of(random.pick(List.of(RandomFaultKind.TRANSFER, RandomFaultKind.TIMEOUT)))
+        Stream.of(random.pick(List.of(
+                        RandomFaultKind.TRANSFER,
+                        RandomFaultKind.TRANSFER,
+                        RandomFaultKind.TIMEOUT)))
                 .filter(configuration.kinds()::contains)
                 .forEach(kind -> faults.add(new RandomFault(
                         kind, laterNanos, SimTime.NEVER, random.pick(configuration.nodes()))));

@@ -15,14 +15,12 @@ import dev.anachron.spi.StepRule;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.trace.BrokenRule;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for a run in which a cluster breaks a promise, stalls or throws an exception. The same scenario, seed and number of

@@ -17,14 +17,12 @@ import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Watches whether a cluster serves again after the last fault. Reads and changes are watched separately. */
 final class LivenessWatch {

@@ -17,9 +17,6 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Judges a run while it goes on, and ends it at its first violation or when the cluster has recovered. */
 final class Monitor implements Observer {

@@ -26,9 +26,6 @@ import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Storm;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +34,7 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs set-ups, and says what went wrong in them. Several threads may use it. The overseer hears of each event. */
 record Oracle(Subject subject, LongConsumer overseer) {

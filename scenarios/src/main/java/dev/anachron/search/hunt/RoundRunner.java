@@ -9,9 +9,6 @@ import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The runs of one round. */
 final class RoundRunner {
@@ -121,7 +119,7 @@ final class RoundRunner {
                 configuration = Configuration.draw(subject, random);
             }
             FaultSampler sampler = new FaultSampler(configuration, coverage.vocabulary, random);
-            return subject.scope.all() && Dethroning.isPossible(sampler) && random.chance(0.2)
+            return subject.scope.all() && Dethroning.isPossible(sampler) && random.chance(0.3)
                     ? Dethroning.draw(configuration, random)
                     : sampler.fresh();
         }

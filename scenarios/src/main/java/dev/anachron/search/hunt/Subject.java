@@ -35,9 +35,6 @@ import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Storm;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,6 +45,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The scenario that is hunted in, without its faults, and what a calm run of it has shown. It is immutable. */
 final class Subject {

@@ -1,9 +1,6 @@
 package dev.anachron.search.parallel;
 
 import dev.anachron.program.process.DaemonThreads;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +8,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes numbered tasks on several threads, and passes their results on in the order of the

@@ -2,11 +2,9 @@ package dev.anachron.teach.grade;
 
 import dev.anachron.load.course.Lab;
 import dev.anachron.search.shrink.Specimen;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a student's protocol.

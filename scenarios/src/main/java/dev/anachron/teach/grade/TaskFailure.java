@@ -17,12 +17,10 @@ import dev.anachron.search.shrink.Specimen;
 import dev.anachron.spi.Protocol;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.Storm;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Why a task gave no points. */
 sealed interface TaskFailure {

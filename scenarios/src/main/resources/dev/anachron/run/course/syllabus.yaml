@@ -8,7 +8,7 @@ lessons:
     steps: monotonic-reads
     exercises:
       - task: The number that c2 sees must never go down.
-        change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee]
+        change: [clients.c2.routing, clients.c2.guarantee]
         goal: { monotonic-reads: holds }
         hint: It goes down when c2 changes to a replica that is further behind.
         solution: { clients.c2.routing: sticky }
@@ -150,12 +150,13 @@ lessons:
     part: Enough copies agree
     teaches: Read quorums and write quorums.
     steps: quorum-overlap
+    start: r2
     exercises:
-      - task: Once a client has read the new value, no later read may return the old one.
-        change: [cluster.settings.read-quorum, cluster.settings.write-quorum, cluster.settings.read-repair]
-        goal: { linearizable: holds }
-        hint: A reader can bring the new value to a majority before it answers. Look for read-repair.
-        solution: { cluster.settings.read-repair: blocking }
+      - task: There are five replicas, and a write waits for three. No read may miss a write that was acknowledged.
+        change: [cluster.settings.read-quorum]
+        goal: { stale-reads: "= 0" }
+        hint: The replicas that a read asks must include one of those three.
+        solution: { cluster.settings.read-quorum: 3 }
     questions:
       - ask: What does R + W > N guarantee?
         answer: >-

@@ -6,14 +6,12 @@ import dev.anachron.cli.Planted;
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * {@code verify} finds what hangs on the order of a hash table, and shows where it begins. In the

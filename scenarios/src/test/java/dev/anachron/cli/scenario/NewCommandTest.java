@@ -3,18 +3,15 @@ package dev.anachron.cli.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Main;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code anachron new} writes runs, holds, and breaks where it says so. */
 @Tag("slow")

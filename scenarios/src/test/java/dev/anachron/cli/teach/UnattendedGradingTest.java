@@ -2,12 +2,7 @@ package dev.anachron.cli.teach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
-
+import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Grading on machines that lack something, of code that hangs, and of a whole class. */
 @Tag("long")
@@ -155,5 +155,25 @@ class UnattendedGradingTest {
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(folder.resolve(name).resolveSibling("."));
         return Files.writeString(folder.resolve(name), text);
+    }
+
+    @Test
+    void aKeptRunOfAChangedProgramNamesNoReleaseButTheProgram() throws Exception {
+        String program = write("node.py", answering).toString();
+        String result = folder.resolve("result").toString();
+        String kept = folder.resolve("kept").toString();
+        Ran.of(
+                "run",
+                folder.resolve("source/1.yaml").toString(),
+                "--with",
+                program,
+                "--no-report",
+                "--out",
+                result);
+        Ran.of("export-test", result, "--out", kept);
+        write("node.py", Files.readString(RAFT.resolve("python/raft.py")));
+        assertThat(Ran.of("test", kept, "--with", program).out())
+                .contains("differs", "--with " + program)
+                .doesNotContain("release", "Upgrading");
     }
 }

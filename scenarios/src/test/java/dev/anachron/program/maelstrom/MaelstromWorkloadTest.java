@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.util.Objects;
 
 @Tag("slow")
 class MaelstromWorkloadTest {

@@ -20,18 +20,16 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Of the catalogue's outages, the faults to blame are those without which there is none. */
 @Tag("slow")

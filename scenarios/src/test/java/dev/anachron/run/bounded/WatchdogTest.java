@@ -3,11 +3,9 @@ package dev.anachron.run.bounded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
-
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.util.concurrent.locks.LockSupport;
 
 @Tag("slow")
 class WatchdogTest {

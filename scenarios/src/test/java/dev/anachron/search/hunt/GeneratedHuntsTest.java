@@ -8,14 +8,12 @@ import dev.anachron.load.Draft;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
-
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.Objects;
-import java.util.stream.IntStream;
 
 /** A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500} tries more of them. */
 @Tag("slow")

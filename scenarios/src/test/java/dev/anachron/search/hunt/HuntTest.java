@@ -22,16 +22,14 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Protocol;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
-
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.lang.reflect.Proxy;
-import java.util.List;
-import java.util.Map;
 
 /** A hunt finds mistakes of each kind from a scenario without faults, and none in correct protocols. */
 @Tag("long")

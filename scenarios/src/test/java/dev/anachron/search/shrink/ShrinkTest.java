@@ -21,14 +21,12 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Shrunk;
-
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
-import java.util.stream.Collectors;
 
 /** What is left of a scenario is small, and breaks the same promise in the same way. */
 @Tag("long")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
@@ -14,11 +15,15 @@ import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.scenario.Setup;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,7 +133,7 @@ class ExercisesTest {
     }
 
     private static Solution attempt(Exercise exercise, Source start, Source made, List<String> sets)
-            throws Exception {
+            throws InvalidScenarioException {
         return Solution.of(
                 exercise,
                 start,
@@ -152,5 +157,79 @@ class ExercisesTest {
 
         assertThat(attempt.solved()).isFalse();
         assertThat(attempt.missing()).contains("succeeds before the first fault");
+    }
+
+    /** The stored file is to be checked against the textbooks. */
+    @Test
+    @Tag("long")
+    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
+    void theAcceptedSingleChoicesAreKnown() throws Exception {
+        List<String> accepted = new ArrayList<>();
+        for (Lesson lesson : Courses.shipped(LIBRARY.names()).lessons()) {
+            for (Exercise exercise : lesson.exercises()) {
+                Source start = start(lesson.scenario(), lesson.start());
+                accepted.add("# " + exercise.task());
+                for (var setting : AllowedSetting.byPath(ScenarioLoader.load(start, Overrides.NONE)
+                                .scenario()
+                                .variants()
+                                .get(0)
+                                .setup())
+                        .entrySet()) {
+                    List<String> values = switch (setting.getValue().kind()) {
+                        case CHOICE -> setting.getValue().choices();
+                        case FLAG -> List.of("true");
+                        case NUMBER -> List.of("1", "2", "3", "4", "5");
+                        default -> List.of();
+                    };
+                    values.stream()
+                            .map(value -> setting.getKey() + "=" + value)
+                            .filter(set -> exercise.allows(setting.getKey())
+                                    && solves(exercise, start, set))
+                            .forEach(accepted::add);
+                }
+            }
+        }
+        Path stored = Path.of("src/test/resources/golden/accepted-choices.txt");
+        if ("rewrite".equals(System.getProperty("anachron.golden"))) {
+            Files.write(stored, accepted);
+        }
+        assertThat(Files.readAllLines(stored)).isEqualTo(accepted);
+    }
+
+    private static boolean solves(Exercise exercise, Source start, String set) {
+        try {
+            return attempt(exercise, start, start, List.of(set)).solved();
+        } catch (InvalidScenarioException refused) {
+            return false;
+        }
+    }
+
+    @Test
+    void theExerciseOfTheGuideNeedsAFailover() throws Exception {
+        String[] blocks =
+                Files.readString(Path.of("../docs/guide/lesson.md")).split("```(yaml)?", -1);
+        Source start = new Source(
+                "start.yaml", StartingPoint.of(new Source("failover.yaml", blocks[1]), ""));
+        Exercise exercise = SyllabusReader.read(
+                        new Source("week.yaml", blocks[5]), List.of("failover"))
+                .lessons()
+                .get(0)
+                .exercises()
+                .get(0);
+        assertThat(solves(exercise, start, exercise.solution().get(0))).isTrue();
+        assertThat(solves(exercise, start, "cluster.settings.failover-after=50s..60s"))
+                .isFalse();
+    }
+
+    @Test
+    void aLessonWithUnorderedValuesGetsANotice() throws Exception {
+        assertThat(ScenarioLoader.load(new Source("board.yaml", """
+    duration: 1s
+    cluster: { protocol: quorum, nodes: 3 }
+    clients: [{ name: desk, workload: register }, { name: screen, workload: register }]
+    questions: [{ ask: "Is it new?", answer: Yes, reason: Quorums overlap. }]
+    """, true), Overrides.NONE)
+                        .notices())
+                .anyMatch(one -> one.contains("values: counted"));
     }
 }

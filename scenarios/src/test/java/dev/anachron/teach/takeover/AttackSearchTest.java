@@ -9,14 +9,12 @@ import dev.anachron.load.course.ChallengeReader;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.takeover.ChallengeJudge.Result;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each exercise accepts exactly the settings that the textbooks give. */
 @Tag("long")

@@ -10,12 +10,10 @@ import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Convergence after quiescence, the promise of eventual consistency (Vogels, "Eventually

@@ -10,14 +10,12 @@ import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The promise of a set, a counter or a queue whose replicas only converge: no acknowledged change

@@ -6,14 +6,12 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Phases.Phase;
 import dev.anachron.history.Operation;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the requests of one client show about one shard. A {@linkplain Deadline missed} request counts from its call to its

@@ -9,14 +9,12 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
 import dev.anachron.history.Operation;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The number of names that two clients both got. */
 public final class DoubleClaims implements CountedErrors {

@@ -4,11 +4,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A percentile of the {@link ElectionTimes}, or their mean.

@@ -11,15 +11,13 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why clients got no answer, or had to wait for one. The longest outage of a run has a story.

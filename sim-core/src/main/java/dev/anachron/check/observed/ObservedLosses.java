@@ -11,9 +11,6 @@ import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -26,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The acknowledged writes that reads lack and never show again. Such a write is lost if a strong read lacks it at a node that

@@ -12,15 +12,13 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a store had the time to show a write. Before that, a read that lacks it is only stale.

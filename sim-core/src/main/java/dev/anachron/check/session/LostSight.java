@@ -8,9 +8,6 @@ import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Witness;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds sessions whose later reads miss something, by the contents of sets and counters. This needs

@@ -25,14 +25,12 @@ import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The story of a wrong answer: which change it missed, and why its node did not have that change. */
 public final class ReadStory {

@@ -15,14 +15,12 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The steps by which one request took effect twice: the answer that did not arrive, and the retry or the network's copy. */
 final class RetryStory {

@@ -21,13 +21,11 @@ import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The story of a broken promise of a workload, or of transactions whose nodes note no steps. It needs no facts: it tells the operations of the verdict, and what became of the

@@ -11,9 +11,6 @@ import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Follows one change through the {@link ClusterTimeline}: which nodes got it, and how each of them lost it. */
 public final class Copies implements ClusterTimeline.Observer {

@@ -9,12 +9,10 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A node has an entry if its log has it, or if its state has executed it, also through a snapshot. */
 public final class EntryPresence implements Copies.Presence {

@@ -12,9 +12,6 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** In a store without a leader, a node has a change if one of its versions includes it or overwrote it. */
 public final class VersionPresence implements Copies.Presence {

@@ -16,13 +16,11 @@ import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The story of repeated elections: the input on which a leader stepped down, and why its rival had not heard it. */
 public record ElectionStory(StoryBuilder story, Interval time) {

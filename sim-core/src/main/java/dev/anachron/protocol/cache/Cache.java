@@ -27,14 +27,12 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cache: it answers from what it has fetched until that is too old, and then fetches it again. Its

@@ -19,9 +19,6 @@ import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A general: the first node is the commander, the others are his lieutenants. All of them execute

@@ -28,13 +28,11 @@ import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of the lab's store. Its data are in memory only. The first node leads as soon as it has heard of no other

@@ -19,12 +19,10 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.RoleKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Section 2.2: in phase 1 a proposer finds out which value it may propose, and in phase 2 it

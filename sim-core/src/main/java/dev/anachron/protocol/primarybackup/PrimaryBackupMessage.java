@@ -5,11 +5,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Message;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The messages between the nodes. */
 sealed interface PrimaryBackupMessage extends Message {

@@ -5,9 +5,6 @@ import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work of a coordinator for one request. Its phases:

@@ -4,11 +4,9 @@ import dev.anachron.base.Description;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Message;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The messages between Raft servers (Figure 2). */
 sealed interface RaftMessage extends Message {

@@ -17,14 +17,12 @@ import dev.anachron.spi.ReplicatedLog;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a replicated shard, as in Spanner (Corbett and others, 2012, section 2.1). A shard behaves like one {@link

@@ -19,10 +19,8 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A database with transactions, as scenarios name it. */
 public final class TransactionsProtocol implements Protocol {

@@ -15,13 +15,11 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.trace.Trace;
-
-import net.jqwik.api.Example;
-import net.jqwik.api.Tag;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
 
 /**
  * The search against an oracle that tries every order, over many small histories: twenty thousand, or as

@@ -10,13 +10,11 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Trace;
-
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Zones, search and the definition agree on every small history of a register. More operations than

@@ -7,16 +7,14 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.linearizability.JustInTimeSearch.Answer;
 import dev.anachron.check.linearizability.JustInTimeSearch.Found;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Registers with five values and compare-and-set, by more and more clients that call without a pause. */
 @Tag("long")

@@ -7,7 +7,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
-
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

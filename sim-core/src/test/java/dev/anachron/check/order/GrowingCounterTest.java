@@ -11,10 +11,6 @@ import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +18,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** What is concluded from the sums of small counters, against a search that tries every order. */
 @Tag("long")

@@ -9,10 +9,8 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.text.Narrator;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
 /** Stories of reads that found nothing. */
 class EmptyReadStoryTest {

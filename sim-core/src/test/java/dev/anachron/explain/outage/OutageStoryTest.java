@@ -7,11 +7,9 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Stories;
-
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
 
 class OutageStoryTest {
     /** The measure of outages counts the whole run, since no request was ever answered. */

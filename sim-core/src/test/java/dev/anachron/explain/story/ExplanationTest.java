@@ -23,13 +23,11 @@ import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
-import java.util.stream.Collectors;
 
 /** Explanations as people read them. */
 class ExplanationTest {

@@ -22,14 +22,12 @@ import dev.anachron.picture.view.story.VersionRow.Cell;
 import dev.anachron.picture.view.story.VersionRow.Line;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a row of each claim that shows what replicas held, or why. */
 final class VersionRows {
