@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.export.NotExportableException;
 import dev.anachron.guest.MisbehavedProgramException;
@@ -23,11 +23,9 @@ import dev.anachron.search.hunt.UnhuntableException;
 import dev.anachron.search.parallel.EngineException;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.UnreadableFileException;
-import java.io.File;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -35,6 +33,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
+
+import java.io.File;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
 
 /** Converts exceptions into plain messages and exit codes. */
 final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
@@ -98,7 +101,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
         if (e instanceof IllFormedHistoryException illFormed) {
             illFormed
                     .problems()
-                    .forEach(problem -> err.println(Terminal.harmless(problem.toString())));
+                    .forEach(problem -> err.println(ControlCharacters.escaped(problem.toString())));
             return Exit.USAGE;
         }
         if (e instanceof UnknownScenarioException

@@ -1,18 +1,21 @@
 package dev.anachron.cli;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.text.Lookalikes;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.TypeConversionException;
+
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.Help;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.TypeConversionException;
 
 /** The main class of the program. */
 public final class Main {
@@ -47,7 +50,7 @@ public final class Main {
             List<String> meant = PastedArguments.meant(
                     List.of(args),
                     line.getCommandSpec(),
-                    note -> err.println("Note: " + Terminal.harmless(note) + "."));
+                    note -> err.println("Note: " + ControlCharacters.escaped(note) + "."));
             return line.setOut(out).setErr(err).execute(meant.toArray(String[]::new));
         } catch (OutOfMemoryError e) {
             err.println("anachron: this needs " + Terminal.tooMuchMemory() + "; " + smaller(args)

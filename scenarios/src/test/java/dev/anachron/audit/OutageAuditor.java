@@ -7,6 +7,7 @@ import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -37,7 +38,10 @@ record OutageAuditor(Auditor auditor) {
                                     && one.atNanos() == late.atNanos() - late.nanos()));
         } else if (claim instanceof OutageClaim.Candidacies bids) {
             List<Noted> all = between(Noted.class, bids.atNanos() - 1, bids.untilNanos())
-                    .filter(one -> one.fact() instanceof Fact.Role role && role.stands())
+                    .filter(one -> one.fact() instanceof Fact.Role role
+                            && role.stands()
+                            && role.kind() != RoleKind.PRE_CANDIDATE
+                            && role.kind() != RoleKind.LOOKING)
                     .toList();
             return all.stream().map(Noted::node).toList().containsAll(bids.nodes())
                     && all.size() >= bids.count();

@@ -13,11 +13,7 @@ import dev.anachron.report.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** Small scenarios, with what their stories have to say and what they must not say. */
 @Tag("long")
@@ -69,6 +71,7 @@ class StoryCasesTest {
             redis-split             |   | n1 removed entry 45@1 & Its own additions alone come to | overwritten
             rejoin                  |   | n1 stopped leading on n3's AppendReply, and became follower in term 9 | because
             duel                    |   | n1 and n5 began a new ballot 271 times & higher ballot | No node led
+            pre-votes-begin-no-term |   | pre-votes of a majority | began a new term 6
             read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
             overlap-holds           |   | the read quorum (n1 and n3) overlapped in n1 | did not overlap
             riak-siblings           |   | without having read ann's write | neither

@@ -3,16 +3,18 @@ package dev.anachron.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Latency;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /** Measured values in a CSV file beside the scenario. */
 class MeasuredFilesTest {
@@ -140,5 +142,12 @@ class MeasuredFilesTest {
         } else {
             assertThat(loaded.notices()).singleElement().asString().contains(notice);
         }
+    }
+
+    @Test
+    void anEmptyFirstValueIsBlamedOnItsRow() throws Exception {
+        Files.writeString(folder.resolve("rtt.csv"), "seq,latency (ms)\n1,\n2,12\n3,13\n");
+        assertThat(problems("{ empirical: rtt.csv }"))
+                .anyMatch(one -> one.contains("rtt.csv:2:1: this row has no value"));
     }
 }

@@ -46,4 +46,9 @@ class SystemDeparturesTest {
         assertThat(departures("postgresql", 1, "replication: async"))
                 .doesNotContain("synchronous_standby_names");
     }
+
+    @Test
+    void aSingleServerWaitsForNoStandby() throws InvalidScenarioException {
+        assertThat(departures("postgresql", 1, "")).doesNotContain("synchronous_standby_names");
+    }
 }

@@ -1,15 +1,18 @@
 package dev.anachron.check;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Noted;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a checker.
@@ -34,6 +37,11 @@ public record Verdict(
 
     private static final Comparator<Verdict> GRAVITY =
             Comparator.comparing(Verdict::status).thenComparing(Verdict::tested);
+
+    /** Sentences quote the values of programs, which may hold any character. */
+    public Verdict {
+        reason = ControlCharacters.escaped(reason);
+    }
 
     /** A verdict with one breach, or none. */
     public Verdict(Status status, String reason, List<Evidence> evidence, boolean tested) {
@@ -96,6 +104,7 @@ public record Verdict(
             Version entry,
             List<NodeId> parties) {
         public Evidence {
+            text = ControlCharacters.escaped(text);
             parties = List.copyOf(parties);
         }
 

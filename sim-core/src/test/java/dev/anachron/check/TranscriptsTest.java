@@ -10,6 +10,11 @@ import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
 import dev.anachron.testing.Golden;
 import dev.anachron.trace.Trace;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,9 +27,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Small histories and what everybody says of them, word for word. A transcript is both: a title after
@@ -112,13 +114,10 @@ class TranscriptsTest {
         Map<String, String> names = new LinkedHashMap<>();
         for (Checker checker : checkers) {
             Verdict verdict = checker.judge(new Dossier(history, trace));
-            name(checker.name(), found(checker.name(), verdict, story), names);
+            name(checker.name(), found(verdict, story), names);
             Verdict closed = together.getOrDefault(checker.name(), verdict);
             if (!closed.equals(verdict)) {
-                name(
-                        checker.name() + " (with the others)",
-                        found(checker.name(), closed, story),
-                        names);
+                name(checker.name() + " (with the others)", found(closed, story), names);
             }
         }
         names.forEach((found, all) -> page.append("> " + all + ": " + found));
@@ -129,7 +128,7 @@ class TranscriptsTest {
         names.merge(found, name, (one, other) -> one + ", " + other);
     }
 
-    private static String found(String checker, Verdict verdict, Story story) {
+    private static String found(Verdict verdict, Story story) {
         StringBuilder found = new StringBuilder(verdict.status().text())
                 .append(verdict.tested() ? ". " : ", untested. ")
                 .append(verdict.reason())

@@ -1,4 +1,9 @@
-/** Gives marks and texts their places, for all views. */
+/**
+ * Gives marks and texts their places, for all views.
+ *
+ * <p>Pictures measure their labels with a built-in table of character widths, so all machines lay
+ * them out alike.
+ */
 @NullMarked
 package dev.anachron.picture.layout;
 

@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Digits;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -258,7 +259,8 @@ public final class Svg {
     }
 
     private static String escaped(String text) {
-        return text.replace("&", "&amp;")
+        return ControlCharacters.escaped(text.replace('\n', ' '))
+                .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;")

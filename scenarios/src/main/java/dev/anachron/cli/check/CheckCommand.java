@@ -1,5 +1,6 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
@@ -33,6 +34,13 @@ import dev.anachron.run.Shell;
 import dev.anachron.run.TransactionJudgement;
 import dev.anachron.run.Version;
 import dev.anachron.text.Nearest;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +50,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code anachron check}: finds the promises that a history keeps. */
 @Command(
@@ -252,7 +256,7 @@ public final class CheckCommand extends Subcommand {
         Path page = folder.resolve(ResultFiles.PAGE);
         if (!json) {
             terminal.out().println();
-            terminal.out().println("Report: " + Terminal.harmless(page.toString()));
+            terminal.out().println("Report: " + ControlCharacters.escaped(page.toString()));
         }
         if (open) {
             Browser.open(page, terminal);

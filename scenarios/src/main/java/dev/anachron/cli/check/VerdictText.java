@@ -3,6 +3,7 @@ package dev.anachron.cli.check;
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 import static dev.anachron.cli.terminal.Layout.padded;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
@@ -28,6 +29,9 @@ import dev.anachron.page.Findings;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
 import dev.anachron.run.Judgement;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +42,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Prints the verdicts on a history. */
 final class VerdictText {
@@ -90,8 +93,8 @@ final class VerdictText {
      */
     void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
         line(conclusion(deciding));
-        line(terminal.bold(Terminal.harmless(file)) + ": " + contents);
-        notes.forEach(note -> line(Terminal.harmless(note)));
+        line(terminal.bold(ControlCharacters.escaped(file)) + ": " + contents);
+        notes.forEach(note -> line(ControlCharacters.escaped(note)));
         if (remark != null) {
             line(remark);
         }
@@ -272,10 +275,10 @@ final class VerdictText {
         Verdict verdict = alike.get(0).verdict();
         line("");
         line(alike.stream().map(Finding::checker).collect(Collectors.joining(", ")) + " "
-                + word(verdict) + ": " + Terminal.harmless(verdict.reason()));
+                + word(verdict) + ": " + ControlCharacters.escaped(verdict.reason()));
         verdict.evidence()
-                .forEach(piece ->
-                        line("  " + padded(place(piece), 12) + Terminal.harmless(piece.text())));
+                .forEach(piece -> line(
+                        "  " + padded(place(piece), 12) + ControlCharacters.escaped(piece.text())));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.anachron.cli.maelstrom;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
@@ -43,7 +44,7 @@ final class MaelstromText {
 
     /** A program's line for the terminal. Stack traces are indented with tabs. */
     static String printable(String line) {
-        return Terminal.harmless(line.replace("\t", "    "));
+        return ControlCharacters.escaped(line.replace("\t", "    "));
     }
 
     static void printLog(Terminal terminal, List<LogLine> log, List<String> levels) {

@@ -1,5 +1,6 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
@@ -56,7 +57,7 @@ record HuntText(Terminal terminal) {
         }
         if (!hunt.unusableValues().isEmpty()) {
             line("It leaves out these free values, which are invalid here or weaken a promise: "
-                    + Terminal.harmless(String.join(", ", hunt.unusableValues())) + ".");
+                    + ControlCharacters.escaped(String.join(", ", hunt.unusableValues())) + ".");
         }
         if (!unpromised.isEmpty()) {
             line("Not promised with these settings and levels, so judged only with --promise: "
@@ -115,7 +116,7 @@ record HuntText(Terminal terminal) {
         List<String> clauses = new ArrayList<>();
         gaps.situations().forEach(situation -> clauses.add(situation.absence()));
         if (!gaps.messages().isEmpty()) {
-            clauses.add(Terminal.harmless(Enumerations.all(gaps.messages()))
+            clauses.add(ControlCharacters.escaped(Enumerations.all(gaps.messages()))
                     + (gaps.messages().size() == 1 ? " was" : " were") + " never sent");
         }
         if (!gaps.faults().isEmpty()) {
@@ -162,8 +163,9 @@ record HuntText(Terminal terminal) {
     }
 
     void wrongStep(StepRule rule, BrokenRule step) {
-        line(Terminal.harmless("In the scenario below, the first wrong step breaks the rule "
-                + rule.text() + ". " + step.reason()));
+        line(ControlCharacters.escaped(
+                "In the scenario below, the first wrong step breaks the rule " + rule.text() + ". "
+                        + step.reason()));
     }
 
     void smallest(Specimen specimen, Path folder) {
@@ -175,7 +177,7 @@ record HuntText(Terminal terminal) {
     }
 
     void aborted(FailedRun failedRun, Path file) {
-        line(Terminal.harmless(failedRun.symptom().reason()));
+        line(ControlCharacters.escaped(failedRun.symptom().reason()));
         terminal.out().println("Such a run has no page. Its scenario: " + file);
     }
 

@@ -1,9 +1,9 @@
 package dev.anachron.cli.teach;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
-import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.course.Lab;
@@ -15,6 +15,13 @@ import dev.anachron.teach.grade.Grade;
 import dev.anachron.teach.grade.GradeFiles;
 import dev.anachron.teach.grade.Grading;
 import dev.anachron.text.UnreadableFileException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,10 +30,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code anachron grade}: awards points to a student's protocol. */
 @Command(
@@ -228,6 +231,6 @@ public final class GradeCommand extends Subcommand {
     }
 
     private void indented(String text) {
-        line("  " + Terminal.harmless(text.replace("\t", "    ")));
+        line("  " + ControlCharacters.escaped(text.replace("\t", "    ")));
     }
 }

@@ -1,12 +1,13 @@
 package dev.anachron.cli.terminal;
 
 import dev.anachron.check.Verdict.Status;
-import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.util.Locale;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
 
 /**
  * The output of a command.
@@ -46,21 +47,6 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean colours) {
     public void progress(String line) {
         err.print("\r\u001b[K" + (line.isEmpty() ? "" : "\u001b[?7l" + line + "\u001b[?7h"));
         err.flush();
-    }
-
-    /**
-     * A text from elsewhere without characters that control a terminal, such as escapes and bells.
-     */
-    public static String harmless(String text) {
-        StringBuilder harmless = new StringBuilder(text.length());
-        text.chars().forEach(character -> {
-            if (Character.isISOControl(character)) {
-                harmless.append(String.format(Locale.ROOT, "\\u%04x", character));
-            } else {
-                harmless.append((char) character);
-            }
-        });
-        return harmless.toString();
     }
 
     public String bold(String text) {

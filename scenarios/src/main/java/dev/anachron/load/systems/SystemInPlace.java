@@ -10,13 +10,15 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the name of a system in a scenario by its protocol, settings and levels. Settings of the
@@ -105,6 +107,12 @@ public final class SystemInPlace {
                 .with(new Entry(place, "protocol", new Scalar(place, profile.protocol())));
         Mapping settings = Tree.mappingOf(given.value(SETTINGS), place);
         settings = asTheyAreCalledNow(settings);
+        Tree nodes = given.value("nodes");
+        if (nodes instanceof Items named
+                ? named.items().size() == 1
+                : (nodes instanceof Scalar count && count.text().equals("1"))) {
+            settings = beneath(settings, lines(profile.part("single-node")));
+        }
         for (Entry option : profile.part("options").entries()) {
             Entry chosen = settings.find(option.key());
             settings = settings.without(option.key());

@@ -13,6 +13,9 @@
  *
  * <p>States are compared by reading the nodes' fields through reflection. Two states that differ only by swapping nodes
  * count as different, since protocols keep nodes in ordered lists.
+ *
+ * <p>Rejected: letting a protocol's author list the fields to compare, since states that differ
+ * only in a forgotten field would be skipped.
  */
 @NullMarked
 package dev.anachron.search.explore;

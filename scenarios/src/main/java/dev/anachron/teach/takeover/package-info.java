@@ -7,6 +7,9 @@
  *
  * <p>Verdicts and offered actions come from a run that ends at the pause. Those of the whole run could reveal later
  * events.
+ *
+ * <p>A reader can pause a run and act, for example crash a node. Each action adds a line to the
+ * scenario, so the changed run can be saved and repeated.
  */
 @NullMarked
 package dev.anachron.teach.takeover;

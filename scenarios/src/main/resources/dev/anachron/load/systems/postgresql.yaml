@@ -11,6 +11,8 @@ settings:
   replay-after: { is: 0ms, source: "Documentation, 27.2.5 and 27.4: a standby replays what it has received, whether or not a client was told of it; set a duration for a standby that is busy" }
   backup-ahead: { is: stops, source: "walsender.c: the primary refuses a standby whose starting point 'is ahead of the WAL flush position of this server'" }
   group-commit: { is: true, source: "Documentation, Write-Ahead Logging: one fsync of the WAL file may suffice to commit many transactions" }
+single-node:
+  replication: { is: async, source: "Documentation, 27.2.5: by default a commit waits for no standby" }
 options:
   synchronous_commit:
     "on": { is: { settings: { replication: semi-sync, acks: 1 } }, source: "Documentation, 20.5.1: waits until a synchronous standby has flushed the commit record" }

@@ -3,6 +3,13 @@ package dev.anachron.cli.teach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,11 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Grading on machines that lack something, of code that hangs, and of a whole class. */
 @Tag("long")
@@ -175,5 +177,18 @@ class UnattendedGradingTest {
         assertThat(Ran.of("test", kept, "--with", program).out())
                 .contains("differs", "--with " + program)
                 .doesNotContain("release", "Upgrading");
+    }
+
+    /** Go keeps the toolchains that it downloads there, and lets no overlay replace their files. */
+    @Test
+    @EnabledIfSystemProperty(named = "anachron.go", matches = ".+")
+    void aGoInsideItsModuleCacheBuilds() throws Exception {
+        String go = System.getProperty("anachron.go");
+        Path root = Path.of(output(new ProcessBuilder(go, "env", "GOROOT"), 0).strip());
+        write("node.go", "package main\nfunc main() { panic(\"it was built\") }\n");
+        ProcessBuilder grading = grade("--with", "node.go", "--student", "a", "--task", "one");
+        grading.command().add(1, "-Danachron.go=" + go);
+        grading.environment().put("GOMODCACHE", String.valueOf(root.getParent()));
+        assertThat(output(grading, 1)).contains("panic: it was built");
     }
 }

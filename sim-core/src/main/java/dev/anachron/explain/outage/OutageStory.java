@@ -13,6 +13,7 @@ import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.coordination.SessionSteps;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
@@ -138,14 +139,19 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
         List<RoleSpan> bids = story.timeline().roles().stream()
                 .filter(one -> one.role().stands() && time.contains(one.fromNanos()))
                 .toList();
+        // A pre-vote, or a search for a leader, begins no epoch.
+        List<RoleSpan> begun = bids.stream()
+                .filter(one -> one.role().kind() == RoleKind.CANDIDATE
+                        || one.role().kind() == RoleKind.PROPOSER)
+                .toList();
         List<NodeId> nodes =
-                bids.stream().map(RoleSpan::node).distinct().sorted().toList();
-        if (bids.stream().map(RoleSpan::epoch).distinct().count() > 2) {
+                begun.stream().map(RoleSpan::node).distinct().sorted().toList();
+        if (begun.stream().map(RoleSpan::epoch).distinct().count() > 2) {
             story.add(new OutageClaim.Candidacies(
-                    bids.get(0).fromNanos(),
+                    begun.get(0).fromNanos(),
                     time.toNanos(),
                     nodes,
-                    bids.stream()
+                    begun.stream()
                             .map(one -> List.of(one.node(), one.epoch()))
                             .distinct()
                             .count()));

@@ -138,13 +138,15 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
     }
 
     private RollCall asked(Interval part) {
-        return new RollCall(
-                part.fromNanos(),
-                part.toNanos(),
-                client,
-                "",
-                new RollCalls(story, client, part, sent -> true).peers(),
-                false);
+        List<Peer> peers = new RollCalls(story, client, part, sent -> true).peers();
+        // The step has the time of a request, which need not be the start of the stretch.
+        long askedNanos = peers.stream()
+                .map(Peer::message)
+                .filter(sent -> sent.from().equals(client))
+                .mapToLong(Sent::atNanos)
+                .min()
+                .orElse(part.fromNanos());
+        return new RollCall(askedNanos, part.toNanos(), client, "", peers, false);
     }
 
     /** What nodes waited for on their own account, and whom the leaders could not reach. */

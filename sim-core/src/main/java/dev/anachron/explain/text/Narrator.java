@@ -1,5 +1,6 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
@@ -75,7 +76,7 @@ public final class Narrator {
 
     /** What happened to whom in a story. The sentence may lack its capital letter. */
     public Optional<String> outcome(List<Claim> story) {
-        return ShortAnswer.outcome(story).map(this::words);
+        return ShortAnswer.outcome(story).map(this::words).map(ControlCharacters::escaped);
     }
 
     /** The few sentences of a story that show how it happened; empty if its outcome says all. */

@@ -12,6 +12,7 @@ import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.text.Narrator;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
@@ -53,9 +54,7 @@ record OutageScene(
                         part(run, outage.shard()),
                         story,
                         new Interval(outage.fromNanos(), outage.atNanos()),
-                        Map.of(
-                                outage.client(),
-                                List.of(new Interval(outage.fromNanos(), outage.atNanos()))),
+                        clients(outage, part(run, outage.shard())),
                         episodes(outage.stretches(), run)))
                 .or(() -> all.first(OutageClaim.Elections.class)
                         .map(some -> new OutageScene(
@@ -176,10 +175,41 @@ record OutageScene(
                 .limit(NODES_AT_MOST)
                 .toList();
         return Stream.concat(
-                        outages.keySet().stream().filter(client -> !far),
-                        all.stream()
-                                .filter(node ->
-                                        named.contains(node) && beyond.contains(node) == far))
+                        outages.keySet().stream()
+                                .filter(client -> !far && !isServedBy(beyond, client)),
+                        Stream.concat(
+                                all.stream()
+                                        .filter(node -> named.contains(node)
+                                                && beyond.contains(node) == far),
+                                outages.keySet().stream()
+                                        .filter(client -> far && isServedBy(beyond, client))))
                 .toList();
+    }
+
+    /** The client of an outage, and for contrast one that got answers in the middle of it. */
+    private static Map<NodeId, List<Interval>> clients(OutageClaim.Outage outage, Dossier part) {
+        Interval time = new Interval(outage.fromNanos(), outage.atNanos());
+        Map<NodeId, List<Interval>> clients =
+                new LinkedHashMap<>(Map.of(outage.client(), List.of(time)));
+        answeredInTheMiddle(time, part)
+                .findFirst()
+                .ifPresent(one -> clients.putIfAbsent(one.client(), List.of()));
+        return clients;
+    }
+
+    private boolean isServedBy(List<NodeId> nodes, NodeId client) {
+        return List.of().equals(outages.get(client))
+                && answeredInTheMiddle(time, part)
+                        .filter(one -> one.client().equals(client))
+                        .limit(1)
+                        .anyMatch(one -> nodes.contains(one.servedBy()));
+    }
+
+    private static Stream<Operation> answeredInTheMiddle(Interval time, Dossier part) {
+        long margin = time.nanos() / 4;
+        return part.history().operations().stream()
+                .filter(one -> one.ok()
+                        && one.invokedNanos() > time.fromNanos() + margin
+                        && one.returnedNanos() < time.toNanos() - margin);
     }
 }

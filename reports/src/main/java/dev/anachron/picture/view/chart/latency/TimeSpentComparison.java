@@ -20,9 +20,9 @@ import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,18 +32,19 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The critical paths of typical operations and of the slowest hundredth, in each variant. */
 public final class TimeSpentComparison extends AbstractChart implements Comparison {
     private static final int MOST_ROWS = 16;
 
-    /** The mean parts of some operations, by the ordinal of their kind. */
+    /** The mean parts of some operations. */
     private static final class Row {
         final String variant;
         final OperationKind kind;
         final boolean typical;
         final String omitted;
-        final double[] nanos = new double[Kind.values().length];
+        final Map<Kind, Double> parts = new EnumMap<>(Kind.class);
 
         Row(String variant, OperationKind kind, boolean typical, String omitted) {
             this.variant = variant;
@@ -53,7 +54,11 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
         }
 
         double total() {
-            return Arrays.stream(nanos).reduce(0, Double::sum);
+            return parts.values().stream().reduce(0.0, Double::sum);
+        }
+
+        double nanos(Kind part) {
+            return parts.getOrDefault(part, 0.0);
         }
     }
 
@@ -83,7 +88,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
         List<Series> series = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             List<Series.Span> spans = IntStream.range(0, rows.size())
-                    .filter(i -> rows.get(i).nanos[kind.ordinal()] > 0)
+                    .filter(i -> rows.get(i).nanos(kind) > 0)
                     .mapToObj(i -> span(i, rows, kind))
                     .toList();
             series.addAll(Series.withMarks(
@@ -134,16 +139,20 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 .mapToDouble(Row::total)
                 .max()
                 .orElseThrow();
-        double from =
-                100 * Arrays.stream(row.nanos, 0, kind.ordinal()).reduce(0, Double::sum) / longest;
-        double share = 100 * row.nanos[kind.ordinal()] / longest;
+        double from = 100
+                * Stream.of(Kind.values())
+                        .takeWhile(one -> one != kind)
+                        .mapToDouble(row::nanos)
+                        .reduce(0, Double::sum)
+                / longest;
+        double share = 100 * row.nanos(kind) / longest;
         return new Series.Span(
                 lane,
                 from,
                 Math.min(100, from + share),
                 share < 14 || rows.size() > MOST_ROWS / 2
                         ? ""
-                        : Durations.text(Math.round(row.nanos[kind.ordinal()])));
+                        : Durations.text(Math.round(row.nanos(kind))));
     }
 
     private static List<Row> rows(Judged judged) {
@@ -177,8 +186,11 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
         CriticalPaths.of(
                 judged.run().trace(), judged.dossier().timeline(), invokedNanos, (id, parts) -> {
                     Row row = Objects.requireNonNull(rowOf.get(id));
-                    parts.forEach(part -> row.nanos[part.kind().ordinal()] += (double) part.nanos()
-                            / groups.getOrDefault(row, List.of()).size());
+                    parts.forEach(part -> row.parts.merge(
+                            part.kind(),
+                            (double) part.nanos()
+                                    / groups.getOrDefault(row, List.of()).size(),
+                            Double::sum));
                 });
         return groups.keySet().stream().filter(row -> row.total() > 0).toList();
     }
@@ -200,8 +212,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         .thenComparingDouble(Row::total));
         Row fast = fastest.apply(slow);
         boolean differ = slow.total() > LatencyComparison.DIFFERENT * fast.total();
-        ToDoubleFunction<Kind> more =
-                kind -> slow.nanos[kind.ordinal()] - (differ ? fast.nanos[kind.ordinal()] : 0);
+        ToDoubleFunction<Kind> more = kind -> slow.nanos(kind) - (differ ? fast.nanos(kind) : 0);
         Kind most = Collections.max(List.of(Kind.values()), Comparator.comparingDouble(more));
         return "A typical " + (slow.omitted.isEmpty() && fast.omitted.isEmpty() ? "" : "answered ")
                 + slow.kind.noun() + " spends "
