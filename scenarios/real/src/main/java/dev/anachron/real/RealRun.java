@@ -20,9 +20,6 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceStore;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
@@ -39,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** One run on started servers. The simulator's own clients and faults act, and what happens to a gateway happens to its server. */
 final class RealRun implements Observer {
