@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Gradescope runs this once, as root, when it builds the image.
+# For submissions in Go, also install Go 1.23 or newer.
 set -euo pipefail
 source=$(dirname "$0")
 apt-get update

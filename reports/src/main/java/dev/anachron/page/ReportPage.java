@@ -92,7 +92,7 @@ public final class ReportPage {
     /**
      * The files beside the pages of a site, by name: style, script, and the simulator in two forms.
      */
-    public static Map<String, String> sharedFiles() {
+    public static Map<String, String> engineScripts() {
         Map<String, String> scripts = new LinkedHashMap<>();
         scripts.put(Inlined.STYLE_FILE, Inlined.load().style());
         scripts.put(Inlined.SCRIPT_FILE, Inlined.load().script());

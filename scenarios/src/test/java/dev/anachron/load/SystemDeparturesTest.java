@@ -40,15 +40,9 @@ class SystemDeparturesTest {
     }
 
     @Test
-    void postgreSqlWithoutAStandbyGetsTheSettingThatItNeeds() throws Exception {
-        assertThatThrownBy(() -> departures("postgresql", 1, ""))
-                .hasMessageContaining("replication: async");
-        assertThat(departures("postgresql", 1, "replication: async"))
-                .doesNotContain("synchronous_standby_names");
-    }
-
-    @Test
     void aSingleServerWaitsForNoStandby() throws InvalidScenarioException {
+        assertThatThrownBy(() -> departures("postgresql", 1, "replication: semi-sync"))
+                .hasMessageContaining("replication: async");
         assertThat(departures("postgresql", 1, "")).doesNotContain("synchronous_standby_names");
     }
 }

@@ -9,6 +9,9 @@ import dev.anachron.result.JsonTree;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.teach.grade.GradeFiles;
+
+import tools.jackson.databind.JsonNode;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Grades each submission in a Java of its own, so that none can harm the grading of another.
@@ -36,7 +38,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
     boolean grade(List<Path> submissions)
             throws IOException, CannotWriteException, InterruptedException {
         StringBuilder table = new StringBuilder(Csv.row(Stream.concat(
-                        Stream.of("student", "points", "remark"),
+                        Stream.of("student", "points", "remark", "first failure"),
                         lab.tasks().stream().map(task -> Csv.text(task.title())))
                 .toList()));
         boolean whole = true;
@@ -51,14 +53,17 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                     ? "not graded"
                     : switch (exit) {
                         case Exit.OK, Exit.NOT_MET -> "";
-                        case Exit.USAGE -> "the code could not be run to the end";
+                        case Exit.USAGE -> "the code could not be loaded, or not run to the end";
                         case -1 -> "stopped after " + MINUTES_AT_MOST + " minutes of real time";
                         default -> "stopped with exit code " + exit;
                     };
             whole &= Files.exists(file) && exit >= 0 && exit <= Exit.USAGE;
+            String failure = exit == Exit.OK
+                    ? ""
+                    : results.path("output").asString("").lines().findFirst().orElse("");
             String points = results.path("score").asString("");
             table.append(Csv.row(Stream.concat(
-                            Stream.of(Csv.text(student), points, remark),
+                            Stream.of(Csv.text(student), points, remark, Csv.text(failure)),
                             IntStream.range(0, lab.tasks().size())
                                     .mapToObj(task -> results.path("tests")
                                             .path(task)

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 import java.io.File;
@@ -99,9 +100,12 @@ public final class GradeCommand extends Subcommand {
             return;
         }
         try {
-            Lab lab = LabReader.read(file);
+            Lab lab = selected(LabReader.read(file));
             files().write(lab, Grade.unusable(lab, why));
-        } catch (InvalidScenarioException | UnreadableFileException | CannotWriteException e) {
+        } catch (InvalidScenarioException
+                | UnreadableFileException
+                | CannotWriteException
+                | ParameterException e) {
             notWritten(e);
         }
     }

@@ -32,6 +32,9 @@ import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.store.TraceStores;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +46,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Writes a static site: the pages of many scenarios, an index and a catalogue. */
 public final class Site {
@@ -176,7 +178,7 @@ public final class Site {
         for (String file : new TreeSet<>(List.of(SiteView.INDEX, map.catalogue()))) {
             folder.add(file, Content.of(ReportPage.html(view(file, pages), editor)));
         }
-        for (var script : ReportPage.sharedFiles().entrySet()) {
+        for (var script : ReportPage.engineScripts().entrySet()) {
             folder.add(script.getKey(), Content.of(script.getValue()));
         }
         folder.finish();

@@ -64,10 +64,10 @@ class UnattendedGradingTest {
                 .contains("[2 of 3] ann: 20 of 20 points");
         assertThat(Files.readAllLines(folder.resolve("out/grades.csv")))
                 .containsExactly(
-                        "student,points,remark,one,two",
-                        "'=bob,0,,0,0",
-                        "ann,20,,10,10",
-                        "cem,20,,10,10");
+                        "student,points,remark,first failure,one,two",
+                        "'=bob,0,,\"at 0.000000s, n1 failed while it started: the program has ended with exit code 1; its standard error ended with\",0,0",
+                        "ann,20,,,10,10",
+                        "cem,20,,,10,10");
     }
 
     @Test
