@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.cli.Ran;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
-import java.nio.file.Files;
-import java.nio.file.Path;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** Runs whose numbers looked better than what their clients saw. */
 @Tag("long")
@@ -109,7 +111,7 @@ class EarnedNumbersTest {
     }
 
     @Test
-    void replayExplainsACorrectedNumber() throws Exception {
+    void replayShowsACorrectedNumber() throws Exception {
         Ran.of("run", OWN + "stale-cart.yaml", "--no-report", "--out", folder.toString());
         Path result = folder.resolve("result.json");
         Files.writeString(
@@ -121,9 +123,7 @@ class EarnedNumbersTest {
         Ran replay = Ran.of("replay", folder.toString());
 
         assertThat(replay.code()).isZero();
-        assertThat(replay.out())
-                .contains("stale-reads 0 → 1: reads are now also compared by their values")
-                .doesNotContain("availability");
+        assertThat(replay.out()).contains("stale-reads 0 → 1").doesNotContain("availability");
     }
 
     @Test

@@ -16,14 +16,16 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages, slow operations and elections: the cause in the answer, and what the story must and must not say. */
 @Tag("slow")
@@ -35,7 +37,7 @@ class OutageCasesTest {
     @CsvSource(delimiter = '|', textBlock = """
             followers-disk-stall | because n2 and n3 had not answered after 999 ms (1.99 s each for writing to disk) | a majority to store | heartbeats
             nemesis-pb           | n1 and n3 were down | n1 and n2 crashed | n2 and n3 each
-            pbft-mute-plus-crash | n4 was down | n3 got the ViewChange, but sent nothing back | refused
+            pbft-mute-plus-crash | n4 was down | n3 broke the protocol (silence) | refused
             paxos-slow-wan       | it had promised a higher ballot | ms each on the network | No node led
             fast-clock-follower  | timed out after 179 ms without a message from the leader n1, which had sent it none | 70% too slow | lost
             session-read-waits   | the AppendEntries to n3 was lost | I am behind | down
@@ -64,7 +66,7 @@ class OutageCasesTest {
             rolling-crashes      | because n1 and n2 were down | its own log was more up to date | got the VoteReply
             far-replica          | 140 ms on the network between n1 and n3 | all 3 of the replicas | because
             even-split           | because n1 was down, and the Notification to n4 and n5 was lost | No node led | heartbeats
-            crash-after-slow-start | I know no leader | No node led for 665 ms | crashed
+            crash-after-slow-start | I know no leader | No node led in the next 665 ms | crashed
             three-sides          | because the AppendEntries to n3, n4 and n5 was lost in the partition | n1 answered | down
             lost-timestamps      | the GetTime to n1 was lost | waiting 500 ms | because
             late-wait            | n1, n2 and n4 were paused | n3 waited for the primary | down

@@ -48,7 +48,7 @@ class StoryCasesTest {
         paused-nodes-hear       |   | because n2 and n3 were paused & Without the pause              | hearing
         nemesis-raft            | 9 | n1 and n3 were paused & Without the pause              | hearing
         nemesis-raft            | 7 | had not answered after & Without the jam             | did not stand
-        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led for 3
+        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led in the next 3
         discovery               |   | s1 was paused & an answer from s1 & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & Without the partition          | not known
@@ -59,7 +59,7 @@ class StoryCasesTest {
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
         long-after-a-failover   |   | the disk fault at 1.000 s & the power cut at 1.200 s      | not known
         short-outage            |   | So c2 got no answer for 253 ms & No node led                                | not known
-        late-writer             |   | So c1 wrote while c2 held the lock.                                        | both wrote
+        late-writer             |   | So c1's write arrived after c2 had been given the lock.                                        | both wrote
             patient-deadlock        |   | So there was a deadlock & before a client gave up | n1 waited
         acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
         paxos-without-leader    |   | for a majority of the acceptors to choose the command          | No node led
@@ -71,6 +71,9 @@ class StoryCasesTest {
             redis-split             |   | n1 removed entry 45@1 & Its own additions alone come to | overwritten
             rejoin                  |   | n1 stopped leading on n3's AppendReply, and became follower in term 9 | because
             duel                    |   | n1 and n5 began a new ballot 271 times & higher ballot | No node led
+            carried-over-wait       |   | had not answered after 125 ms | choose the command; n2
+            own-lock-again          |   | arrived after c2 had been given the lock | while c2 held
+            ballot-begun-before     |   | ballot | new ballot 3 times
             pre-votes-begin-no-term |   | pre-votes of a majority | began a new term 6
             read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
             overlap-holds           |   | the read quorum (n1 and n3) overlapped in n1 | did not overlap

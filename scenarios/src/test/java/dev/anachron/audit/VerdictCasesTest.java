@@ -3,16 +3,18 @@ package dev.anachron.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Small scenarios and histories in which a feature meets a fault, with the answers that a reader can check by hand. */
 @Tag("long")
@@ -79,9 +81,21 @@ class VerdictCasesTest {
                         "--set",
                         "expect={ " + expect + " }"));
         int expectations = expect.split(", ").length;
+        // These are too short to test their promise; they must only not be said to break it.
+        int untested = List.of(
+                                "duplicate-executed.yaml",
+                                "audit-of-some-accounts.yaml",
+                                "first-token-is-zero.yaml")
+                        .contains(scenario)
+                ? 1
+                : 0;
         assertThat(ran.out())
                 .as(ran.err())
-                .contains(expectations + " of " + expectations + " expectations met.");
+                .contains(
+                        untested == 0
+                                ? expectations + " of " + expectations + " expectations met."
+                                : (expectations - untested) + " of " + expectations
+                                        + " expectations met, 1 untested.");
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ class HostileTest {
         opened.press("v", "ArrowRight", "ArrowRight", "Shift+ArrowRight", "]", "v", "?", "Escape");
         opened.seeAll();
         opened.press("l");
-        opened.seeAll();
+        assertThat(Student.finishLesson(opened)).isNotEmpty();
         opened.press("l", "p");
         opened.seeAll();
     }

@@ -2,6 +2,11 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,10 +17,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --with}: a protocol that is no part of the program runs like the others. */
 @Tag("long")
@@ -194,17 +195,16 @@ class OwnProtocolsTest {
     @Test
     void whatHasNoProtocolIsRefused() throws IOException {
         Files.createDirectory(folder.resolve("empty"));
+        source = folder;
+        assertThat(anachron("list")).as("a folder with one source").isZero();
+        Files.copy(folder.resolve("Pair.java"), folder.resolve("Copy.java"));
         for (String[] one : new String[][] {
             {"nothing.jar", "there is no such file or folder"},
             {
                 "early answer.yaml",
                 "this is no jar; expected one, a folder of classes, a file in Java or a program"
             },
-            {
-                "",
-                "this folder holds sources, and no class of a protocol; expected --with "
-                        + folder.resolve("Pair.java")
-            },
+            {"", "expected one program in it"},
             {"empty", "no class in it implements dev.anachron.spi.Protocol"},
         }) {
             source = folder.resolve(one[0]);

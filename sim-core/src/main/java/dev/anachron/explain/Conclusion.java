@@ -7,8 +7,10 @@ import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Storm;
 import dev.anachron.trace.TraceEvent.Noted;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** A claim at the end of a story.  */
 public sealed interface Conclusion extends Claim {
@@ -100,7 +102,7 @@ public sealed interface Conclusion extends Claim {
             implements Conclusion, OfOperation {}
 
     /**
-     * A client wrote while another one held its lock, or an older write came after a newer one.
+     * A write arrived after its lock had gone to another client, or an older write came after a newer one.
      *
      * @param successor the client that had the lock after the late writer
      * @param both whether the successor had written, too

@@ -15,6 +15,9 @@ import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds what nodes said that they waited for, and calls the roll of the messages that they sent for it. */
 record NodeWaits(StoryBuilder story) {
@@ -58,7 +60,8 @@ record NodeWaits(StoryBuilder story) {
                 .filter(one -> told.add(one.reason.why()))
                 .limit(WAITS_AT_MOST)
                 .filter(one -> !mayHaveEnded(one))
-                .map(this::rollCall)
+                .flatMap(wait ->
+                        Stream.of(rollCall(wait)).filter(call -> !mayBeAnswered(wait, call)))
                 .toList();
         // Of a node's shorter waits, only those matter in which something went wrong.
         Set<NodeId> callers = new TreeSet<>();
@@ -105,7 +108,7 @@ record NodeWaits(StoryBuilder story) {
                         sent -> (sent.cause() == reason.cause()
                                         || (replicates && !sent.message().isUrgent()))
                                 && unasked.remove(sent.to()))
-                .peers();
+                .peers(sent -> replicates && sent.cause() == reason.cause());
         if (reason.needed() == 0
                 && peers.stream()
                         .allMatch(peer ->
@@ -148,5 +151,11 @@ record NodeWaits(StoryBuilder story) {
                                 && sent.from().equals(reason.node())
                                 && sent.to().equals(reason.party())
                                 && sent.message() instanceof Response));
+    }
+
+    /** If a later message is only late, the answer to the first one may have come in time. */
+    private static boolean mayBeAnswered(Wait wait, RollCall call) {
+        return call.atNanos() > wait.reason.atNanos()
+                && call.peers().stream().anyMatch(peer -> peer.fate() == Fate.LATE);
     }
 }

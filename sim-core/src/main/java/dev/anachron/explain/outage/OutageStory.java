@@ -26,9 +26,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -140,21 +142,19 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 .filter(one -> one.role().stands() && time.contains(one.fromNanos()))
                 .toList();
         // A pre-vote, or a search for a leader, begins no epoch.
-        List<RoleSpan> begun = bids.stream()
+        Set<List<Object>> known = new LinkedHashSet<>();
+        List<RoleSpan> begun = story.timeline().roles().stream()
                 .filter(one -> one.role().kind() == RoleKind.CANDIDATE
                         || one.role().kind() == RoleKind.PROPOSER)
+                .filter(one -> known.add(List.of(one.node(), one.epoch()))
+                        && one.role().stands()
+                        && time.contains(one.fromNanos()))
                 .toList();
         List<NodeId> nodes =
                 begun.stream().map(RoleSpan::node).distinct().sorted().toList();
         if (begun.stream().map(RoleSpan::epoch).distinct().count() > 2) {
             story.add(new OutageClaim.Candidacies(
-                    begun.get(0).fromNanos(),
-                    time.toNanos(),
-                    nodes,
-                    begun.stream()
-                            .map(one -> List.of(one.node(), one.epoch()))
-                            .distinct()
-                            .count()));
+                    begun.get(0).fromNanos(), time.toNanos(), nodes, begun.size()));
             Reasons refusals = new Reasons();
             Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
                     .filter(one -> nodes.contains(one.party()) && !one.party().equals(one.node()))

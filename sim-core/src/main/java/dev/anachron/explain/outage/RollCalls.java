@@ -21,6 +21,9 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +32,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Follows some messages of one caller, and their answers, by the ids of messages, inputs and requests. */
 final class RollCalls {
@@ -163,6 +165,11 @@ final class RollCalls {
 
     /** Each peer with the message that came furthest. */
     List<Peer> peers() {
+        return peers(sent -> false);
+    }
+
+    /** The same, given the messages other than requests to which no earlier message can be the answer. */
+    List<Peer> peers(Predicate<Sent> isNew) {
         Map<Integer, String> refusals = new TreeMap<>();
         Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
                 .filter(one -> one.kind() == Reason.Kind.REFUSES && one.party().equals(caller))
@@ -170,7 +177,7 @@ final class RollCalls {
         Map<NodeId, Peer> peers = new TreeMap<>();
         calls.forEach(call -> peers.merge(
                 call.sent.to(),
-                peer(call, refusals),
+                peer(call, refusals, isNew.test(call.sent)),
                 (one, later) -> later.fate().compareTo(one.fate()) > 0
                                 && (later.fate() != Fate.LATE || later.isObstacle())
                         ? later
@@ -178,7 +185,7 @@ final class RollCalls {
         return List.copyOf(peers.values());
     }
 
-    private Peer peer(Call call, Map<Integer, String> refusals) {
+    private Peer peer(Call call, Map<Integer, String> refusals, boolean isNew) {
         String why = call.handled == null
                         || (call.reply != null && call.reply.message().isAcknowledgement())
                 ? ""
@@ -186,7 +193,9 @@ final class RollCalls {
                         call.reply == null ? call.handled.number() : call.reply.cause(), "");
         Response answer = call.reply == null ? null : response(call.reply);
         Fate fate = fate(
-                call, !why.isEmpty() || (answer != null && !(answer instanceof Response.Done)));
+                call,
+                isNew,
+                !why.isEmpty() || (answer != null && !(answer instanceof Response.Done)));
         Disturbance disturbance = call.disturbance != null
                 ? call.disturbance
                 : story.trace().aftermath().underWay().get(call.sent.id());
@@ -203,7 +212,7 @@ final class RollCalls {
                 call.handled != null && call.handled.atNanos() < time.toNanos());
     }
 
-    private Fate fate(Call call, boolean refused) {
+    private Fate fate(Call call, boolean isNew, boolean refused) {
         boolean replied = call.reply != null && call.reply.atNanos() <= time.toNanos();
         Span<ProcessChanged> stop = story.timeline().stop(call.sent.to(), time.toNanos() - 1);
         if (call.answered) {
@@ -226,7 +235,7 @@ final class RollCalls {
             return Fate.REFUSED;
         }
         // Among nodes, an earlier message may have been the answer.
-        return call.sent.message() instanceof Request
+        return (isNew || call.sent.message() instanceof Request)
                         && lastSentNanos.getOrDefault(call.sent.to(), -1L) < call.handled.atNanos()
                 ? Fate.SILENT
                 : Fate.RECEIVED;

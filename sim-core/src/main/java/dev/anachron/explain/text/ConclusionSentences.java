@@ -187,7 +187,8 @@ record ConclusionSentences(Notation say) {
                 : shared.both()
                         ? client + " and " + say.name(successor)
                                 + " both wrote as holders of one lock"
-                        : client + " wrote while " + say.name(successor) + " held the lock";
+                        : client + "'s write arrived after " + say.name(successor)
+                                + " had been given the lock";
         return two
                 + (update == null
                         ? "."

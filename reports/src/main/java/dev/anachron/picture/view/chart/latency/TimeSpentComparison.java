@@ -108,7 +108,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 .map(row -> (row.typical ? "typical " : "slowest 1% of ")
                         + row.kind.plural() + ", " + Durations.text(Math.round(row.total()))
                         + (report.variants().size() > 1
-                                ? ": " + TextWidth.brief(row.variant, 24)
+                                ? ": " + TextWidth.brief(row.variant, 32)
                                 : ""))
                 .toList();
         return Optional.of(new Figure(
