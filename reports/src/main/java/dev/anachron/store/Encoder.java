@@ -23,10 +23,12 @@ import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceSink;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes events in the format of {@link Layout}. An event takes tens of nanoseconds, and no new
@@ -194,7 +196,7 @@ final class Encoder implements TraceSink {
         List<String> sessions = message.liveSessions();
         out.text(
                 sessions.isEmpty() ? Layout.OF_NODE : Layout.WITH_SESSIONS,
-                (message.isUrgent() ? Recorded.URGENT : "") + message.type());
+                Recorded.heading(message));
         tokens.write(message);
         if (!sessions.isEmpty()) {
             many(sessions, out::text);

@@ -5,10 +5,12 @@ import dev.anachron.base.Description;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Timer;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A message, a timer, a saved fact or the content of an entry, as a trace stores it: its
@@ -22,6 +24,12 @@ final class Recorded implements Message, Timer, Durable {
      */
     static final String URGENT = "!";
 
+    /** Between the type of a message and its gist, if it has one or is an acknowledgement. */
+    private static final char GIST = 0;
+
+    private static final char ACKNOWLEDGEMENT = 1;
+
+    private final String heading;
     private final String type;
     private final boolean urgent;
     private final byte[] tokens;
@@ -39,7 +47,8 @@ final class Recorded implements Message, Timer, Durable {
 
     private Recorded(String type, byte[] tokens, Words words, List<String> liveSessions) {
         this.urgent = type.startsWith(URGENT);
-        this.type = urgent ? type.substring(URGENT.length()) : type;
+        this.heading = type;
+        this.type = type.substring(urgent ? URGENT.length() : 0, endOfType(type));
         this.tokens = tokens;
         this.words = words;
         this.liveSessions = liveSessions;
@@ -47,7 +56,7 @@ final class Recorded implements Message, Timer, Durable {
 
     /** This message, which reports these sessions to be alive. */
     Recorded reporting(List<String> sessions) {
-        return new Recorded((urgent ? URGENT : "") + type, tokens, words, sessions);
+        return new Recorded(heading, tokens, words, sessions);
     }
 
     @Override
@@ -58,6 +67,30 @@ final class Recorded implements Message, Timer, Durable {
     @Override
     public String type() {
         return type;
+    }
+
+    /** The type of a message, with all else that its description lacks. */
+    static String heading(Message message) {
+        return (message.isUrgent() ? URGENT : "")
+                + message.type()
+                + (message.isAcknowledgement()
+                        ? ACKNOWLEDGEMENT + message.gist()
+                        : message.gist().isEmpty() ? "" : GIST + message.gist());
+    }
+
+    private static int endOfType(String heading) {
+        int end = Math.max(heading.indexOf(GIST), heading.indexOf(ACKNOWLEDGEMENT));
+        return end < 0 ? heading.length() : end;
+    }
+
+    @Override
+    public String gist() {
+        return heading.substring(Math.min(heading.length(), endOfType(heading) + 1));
+    }
+
+    @Override
+    public boolean isAcknowledgement() {
+        return heading.indexOf(ACKNOWLEDGEMENT) >= 0;
     }
 
     @Override

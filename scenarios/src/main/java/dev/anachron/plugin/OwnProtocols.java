@@ -9,6 +9,10 @@ import dev.anachron.protocol.Protocols;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Settings;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The protocols of the user: every class in a jar, a folder of classes or a source file that
@@ -257,5 +260,10 @@ public final class OwnProtocols implements AutoCloseable {
         return scenario.variants().stream()
                         .anyMatch(variant -> variant.setup().cluster().work().exceptionsCrash())
                 && checkAssertions();
+    }
+
+    /** Whether these are the settings of programs that must note every fact. */
+    public static boolean claimCompleteFacts(Settings settings) {
+        return ProgramProtocol.isOn(ProgramProtocol.COMPLETE_FACTS, settings);
     }
 }

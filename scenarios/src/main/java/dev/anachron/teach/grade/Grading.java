@@ -8,7 +8,6 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.course.Lab;
 import dev.anachron.plugin.OwnProtocols;
-import dev.anachron.program.ProgramProtocol;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
@@ -26,6 +25,9 @@ import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.spi.Settings;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +37,6 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the scenarios of a lab with the seeds of one student. The result does not depend on the
@@ -259,7 +260,7 @@ public final class Grading {
     /** A program that claims complete facts answers for all rules of steps, also those that the run need not test. */
     private static boolean breaksRule(Judged judged) {
         Settings settings = judged.variant().setup().cluster().settings();
-        return ProgramProtocol.isOn(ProgramProtocol.COMPLETE_FACTS, settings)
+        return OwnProtocols.claimCompleteFacts(settings)
                 && !judged.run().trace().aftermath().steps().broken().isEmpty();
     }
 }

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Exit;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class CheckReportTest {
@@ -40,7 +42,8 @@ class CheckReportTest {
 
     private String page() throws IOException {
         String html = Files.readString(folder.resolve("out/report.html"));
-        return html.substring(html.indexOf("<body"), html.indexOf("<script"));
+        int body = html.indexOf("<body");
+        return html.substring(body, html.indexOf("<script", body));
     }
 
     @Test

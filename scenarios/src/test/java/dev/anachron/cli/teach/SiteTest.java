@@ -8,6 +8,13 @@ import dev.anachron.page.ReportPage;
 import dev.anachron.teach.course.Playground;
 import dev.anachron.teach.course.Site;
 import dev.anachron.text.Resources;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,11 +25,6 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class SiteTest {
@@ -48,7 +50,7 @@ class SiteTest {
                 ran own (2 of 2): nothing was expected
                 """);
         assertThat(cards(Files.readString(site.resolve("index.html"))))
-                .containsExactly("monotonic-reads.html");
+                .containsExactly("lesson-monotonic-reads.html");
         String catalogue = Files.readString(site.resolve("catalogue.html"));
         assertThat(cards(catalogue))
                 .containsExactly("own.html", "monotonic-reads.html")
@@ -79,10 +81,13 @@ class SiteTest {
                         "catalogue.html",
                         "lost-update.html",
                         "lost-update.png",
+                        "lesson-lost-update.html",
+                        "site.js",
+                        "site.css",
                         "own.html",
                         "manual/index.html",
                         "site.json")
-                .hasSize(manual.size() + (ReportPage.runs() ? 12 : 7));
+                .hasSize(manual.size() + (ReportPage.runs() ? 15 : 10));
         for (String page : List.of("one/index.html", "one/catalogue.html")) {
             assertThat(Files.readString(folder.resolve(page)))
                     .contains("href=\"manual/index.html\"");
@@ -101,7 +106,7 @@ class SiteTest {
                 folder.resolve("syllabus.yaml"), "course: Own\nlessons: [{ scenario: own }]\n");
         site(site, "--syllabus", syllabus.toString(), scenario("own"), scenario("catalogue"));
         assertThat(cards(Files.readString(site.resolve("index.html"))))
-                .containsExactly("own.html", "own.html", "catalogue.html");
+                .containsExactly("own.html#predict", "own.html", "catalogue.html");
         assertThat(site.resolve("catalogue.html"))
                 .content()
                 .contains("<a href=\"index.html\">All scenarios</a>");
@@ -247,7 +252,7 @@ class SiteTest {
 
     /** Where the cards of a page lead. */
     private static List<String> cards(String index) {
-        return Pattern.compile("class=\"card\" href=\"([^#\"]+)\"")
+        return Pattern.compile("class=\"card\" href=\"([^#\"][^\"]*)\"")
                 .matcher(index)
                 .results()
                 .map((MatchResult link) -> link.group(1))

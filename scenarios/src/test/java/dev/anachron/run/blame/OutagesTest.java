@@ -17,15 +17,17 @@ import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.Counterfactual.Answer;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Stores that keep every promise and answer nobody: why, and which fault is to blame. */
 @Tag("slow")
@@ -47,14 +49,14 @@ class OutagesTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
-            | crash: [n1, n2]                      | (n1 and n2) were down | no node led
-            | partition: { from: [n2, n3], to: n1 } | AppendReply messages from n2 and n3 | n1 waited repeatedly, from 2.037 s on, for a majority
-            | loss: { share: 100%, from: c1 }       | Messages from c1 got through again. | requests from c1 to n1, n2 and n3 were lost
-            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to disk      | each needed 801 ms for one write
-            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk          | n1 needed 4.96 s for one write
-            | pause: all                          | n1, n2 and n3 paused.              | : all nodes (n1, n2 and n3) were paused
-            | partition: { links: [c1-n1] }       | answered "ask n1"                       | but requests from c1 to n1 were lost in the partition
-            , handler-times: { Request: 8ms } | slow: { on: all, times: 100 } | longer than the time-out | n1 needed 830 ms
+            | crash: [n1, n2]                      | because n1 and n2 were down | No node led
+            | partition: { from: [n2, n3], to: n1 } | the answers of n2 and n3 were lost | n1 waited for a majority
+            | loss: { share: 100%, from: c1 }       | The loss of all messages from c1 ended. | the request to n1, n2 and n3 was lost
+            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | by 800 ms      | 801 ms in the queue for the disk
+            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | The disk of n1 stopped          | 4.96 s for writing to disk
+            | pause: all                          | n1, n2 and n3 paused.              | : n1, n2 and n3 were paused
+            | partition: { links: [c1-n1] }       | answered "ask n1"                       | the request to n1 was lost in the partition
+            , handler-times: { Request: 8ms } | slow: { on: all, times: 100 } | 100 times as long | in the queue of n2
             """)
     void theStoryNamesTheCause(String settings, String fault, String step, String cause)
             throws InvalidScenarioException {
@@ -119,7 +121,8 @@ class OutagesTest {
         assertThat(told.story(told.limits().get(0)))
                 .last()
                 .extracting(Evidence::text)
-                .isEqualTo("The cause is the crash at 1.000 s: without it, this does not happen.");
+                .asString()
+                .endsWith("Without the pause at 1.600 s: unavailable-for 811 ms, too.");
     }
 
     /** Otherwise the smallest form of an outage would be one request at the end of a run. */

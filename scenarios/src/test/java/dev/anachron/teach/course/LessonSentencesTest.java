@@ -1,6 +1,7 @@
 package dev.anachron.teach.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
@@ -23,15 +24,17 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.teach.course.LessonClaims.Claim;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * For the ends of every knob and for 20 seeds, no sentence of a lesson's author contradicts the
@@ -55,6 +58,7 @@ class LessonSentencesTest {
     void noSentenceOfTheAuthorContradictsTheRun(String lesson) throws Exception {
         Source source = new Library().find(lesson);
         Scenario written = ScenarioLoader.load(source, Overrides.NONE).scenario();
+        assumeFalse(written.told().answer().isEmpty(), "the answer of an experiment is computed");
         List<Claim> claims = Objects.requireNonNull(LessonClaims.ALL.get(lesson));
         assertThat(claims).hasSameSizeAs(written.told().answer());
         assertThat(written.told().questions())

@@ -19,6 +19,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what nodes said that they waited for, and calls the roll of the messages that they sent for it. */
@@ -97,6 +99,8 @@ record NodeWaits(StoryBuilder story) {
         Reason reason = wait.reason;
         RoleSpan role = story.timeline().role(reason.node(), wait.time.fromNanos());
         boolean replicates = reason.needed() > 0 && role != null && role.leads();
+        Set<String> asking =
+                replicates ? askingTypes(reason.node(), wait.time.toNanos()) : new TreeSet<>();
         Set<NodeId> unasked = new TreeSet<>(story.nodes());
         unasked.remove(reason.node());
         Interval time = new Interval(
@@ -106,7 +110,9 @@ record NodeWaits(StoryBuilder story) {
                         reason.node(),
                         time,
                         sent -> (sent.cause() == reason.cause()
-                                        || (replicates && !sent.message().isUrgent()))
+                                        || (replicates
+                                                && asking.contains(
+                                                        sent.message().type())))
                                 && unasked.remove(sent.to()))
                 .peers(sent -> replicates && sent.cause() == reason.cause());
         if (reason.needed() == 0
@@ -157,5 +163,23 @@ record NodeWaits(StoryBuilder story) {
     private static boolean mayBeAnswered(Wait wait, RollCall call) {
         return call.atNanos() > wait.reason.atNanos()
                 && call.peers().stream().anyMatch(peer -> peer.fate() == Fate.LATE);
+    }
+
+    /** The types of the messages that a leader has sent as it began to wait for answers. Others, such as a mere heartbeat, ask for none. */
+    private Set<String> askingTypes(NodeId leader, long untilNanos) {
+        BitSet handlers = new BitSet();
+        Reasons.between(story.trace(), 0, untilNanos).stream()
+                .filter(one -> one.node().equals(leader)
+                        && !one.party().equals(leader)
+                        && one.needed() > 0)
+                .forEach(one -> handlers.set(one.cause()));
+        return story.trace()
+                .of(Sent.class)
+                .takeWhile(sent -> sent.atNanos() <= untilNanos)
+                .filter(sent -> sent.cause() >= 0
+                        && handlers.get(sent.cause())
+                        && !sent.message().isUrgent())
+                .map(sent -> sent.message().type())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -158,6 +158,10 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
             Reasons refusals = new Reasons();
             Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
                     .filter(one -> nodes.contains(one.party()) && !one.party().equals(one.node()))
+                    // What a leader is refused is no vote.
+                    .filter(one -> story.timeline().leaderships().stream()
+                            .noneMatch(led ->
+                                    led.node().equals(one.party()) && led.contains(one.atNanos())))
                     .forEach(one -> refusals.add(one, ""));
             refusals.refusals().stream()
                     .limit(1)
@@ -168,6 +172,9 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
             // A timer that sets itself again is a period, and no time-out.
             if (inputs.size() > 1
                     && inputs.get(0) instanceof TimerFired fired
+                    && story.timeline()
+                                    .stoppedNanos(fired.node(), fired.dueNanos(), fired.atNanos())
+                            == 0
                     && inputs.get(1) instanceof Delivered setter) {
                 story.add(new OutageClaim.TimedOut(
                         fired.atNanos(), fired.node(), fired.atNanos() - setter.atNanos()));

@@ -12,10 +12,12 @@ import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Messages are lost, each with the same probability or in bursts.
@@ -98,7 +100,8 @@ public record Loss(double share, double burst) implements Trouble {
         return strike.told(
                 "From here on, " + (share >= 1 ? "all" : Shares.percent(share) + " of the")
                         + " messages " + messages + " were lost" + bursts + ".",
-                "Messages " + messages + " got through again.");
+                "The loss of " + (share >= 1 ? "all" : Shares.percent(share) + " of the")
+                        + " messages " + messages + " ended.");
     }
 
     @Override
