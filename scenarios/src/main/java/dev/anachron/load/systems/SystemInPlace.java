@@ -110,7 +110,7 @@ public final class SystemInPlace {
         Tree nodes = given.value("nodes");
         if (nodes instanceof Items named
                 ? named.items().size() == 1
-                : (nodes instanceof Scalar count && count.text().equals("1"))) {
+                : (nodes instanceof Scalar count && "1".equals(count.text()))) {
             settings = beneath(settings, lines(profile.part("single-node")));
         }
         for (Entry option : profile.part("options").entries()) {
