@@ -23,12 +23,10 @@ import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceSink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes events in the format of {@link Layout}. An event takes tens of nanoseconds, and no new

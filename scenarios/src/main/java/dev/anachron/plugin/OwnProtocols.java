@@ -10,9 +10,6 @@ import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Settings;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocols of the user: every class in a jar, a folder of classes or a source file that

@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.cli.Ran;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
-
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Runs whose numbers looked better than what their clients saw. */
 @Tag("long")

@@ -16,16 +16,14 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages, slow operations and elections: the cause in the answer, and what the story must and must not say. */
 @Tag("slow")

@@ -7,10 +7,8 @@ import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Storm;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A claim at the end of a story.  */
 public sealed interface Conclusion extends Claim {

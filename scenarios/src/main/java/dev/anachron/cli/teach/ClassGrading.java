@@ -9,9 +9,6 @@ import dev.anachron.result.JsonTree;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.teach.grade.GradeFiles;
-
-import tools.jackson.databind.JsonNode;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Grades each submission in a Java of its own, so that none can harm the grading of another.

@@ -15,14 +15,6 @@ import dev.anachron.teach.grade.Grade;
 import dev.anachron.teach.grade.GradeFiles;
 import dev.anachron.teach.grade.Grading;
 import dev.anachron.text.UnreadableFileException;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +23,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** {@code anachron grade}: awards points to a student's protocol. */
 @Command(

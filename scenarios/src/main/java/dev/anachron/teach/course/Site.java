@@ -32,9 +32,6 @@ import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.store.TraceStores;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +43,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a static site: the pages of many scenarios, an index and a catalogue. */
 public final class Site {

@@ -25,9 +25,6 @@ import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.spi.Settings;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,6 +34,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the scenarios of a lab with the seeds of one student. The result does not depend on the

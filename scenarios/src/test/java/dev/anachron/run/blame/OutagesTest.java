@@ -17,17 +17,15 @@ import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.Counterfactual.Answer;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Stores that keep every promise and answer nobody: why, and which fault is to blame. */
 @Tag("slow")

@@ -32,19 +32,17 @@ import dev.anachron.spi.Store;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Delivered;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What lets a hunt see more: rules of steps, returning messages, other operations, low thresholds and damaged disks. */
 @Tag("long")

@@ -21,9 +21,6 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Follows some messages of one caller, and their answers, by the ids of messages, inputs and requests. */
 final class RollCalls {
