@@ -3,15 +3,11 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+
 import dev.anachron.library.Library;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.teach.course.Courses;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +15,13 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /** The course's zip, with its own engine and no request beyond its folder. */
 @ExtendWith(Screens.class)
@@ -137,15 +140,15 @@ class CourseZipTest {
                     "n3: Cut off",
                     "+1 s",
                     "c1",
-                    "c1: Write x = 2 at n1",
+                    "c1: Write x = 2 at n2",
                     "+1 s",
                     "c2",
-                    "c2: Read x at n1",
+                    "c2: Read x at n2",
                     "+0.1 s",
                     "c2: Read x at n3",
                     "+0.1 s")) {
                 browser.until("window.Anachron?.takenOver?.run?.isCurrent()");
-                browser.click(
+                browser.tap(
                         "//dialog//button[@data-party = '%1$s' or starts-with(@aria-label, '%1$s') or . = '%1$s']"
                                 .formatted(name));
             }

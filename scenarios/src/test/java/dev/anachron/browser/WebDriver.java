@@ -2,6 +2,9 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,8 +19,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** An installed browser, driven by W3C WebDriver. Playwright drives only its own builds of Firefox and WebKit. */
 final class WebDriver implements AutoCloseable {
@@ -202,5 +203,44 @@ final class WebDriver implements AutoCloseable {
                 .join();
         children.forEach(ProcessHandle::destroy);
         driver.destroy();
+    }
+
+    /** Clicks where an element is seen. WebKit's driver itself misses elements under a CSS zoom. */
+    void tap(String xpath) throws Exception {
+        JsonNode point = post(
+                "/execute/sync",
+                Map.of(
+                        "script",
+                        """
+    arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' });
+    const hits = [];
+    for (let y = 4; y < innerHeight; y += 12) {
+      for (let x = 4; x < innerWidth; x += 12) {
+        if (arguments[0].contains(document.elementFromPoint(x, y))) hits.push([x, y]);
+      }
+    }
+    return [0, 1].map(i => Math.round(hits.reduce((sum, hit) => sum + hit[i], 0) / hits.length));""",
+                        "args",
+                        List.of(post("/element", Map.of("using", "xpath", "value", xpath)))));
+        post(
+                "/actions",
+                Map.of(
+                        "actions",
+                        List.of(Map.of(
+                                "type",
+                                "pointer",
+                                "id",
+                                "mouse",
+                                "actions",
+                                List.of(
+                                        Map.of(
+                                                "type",
+                                                "pointerMove",
+                                                "x",
+                                                point.path(0),
+                                                "y",
+                                                point.path(1)),
+                                        Map.of("type", "pointerDown", "button", 0),
+                                        Map.of("type", "pointerUp", "button", 0))))));
     }
 }
