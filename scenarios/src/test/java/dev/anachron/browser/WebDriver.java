@@ -2,6 +2,9 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,8 +19,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** An installed browser, driven by W3C WebDriver. Playwright drives only its own builds of Firefox and WebKit. */
 final class WebDriver implements AutoCloseable {
@@ -62,6 +63,8 @@ final class WebDriver implements AutoCloseable {
                 port);
         try {
             started.beginSession(browser);
+            // A page draws its buttons a frame after its state has changed.
+            started.post("/timeouts", Map.of("implicit", 60_000));
         } catch (Exception | AssertionError e) {
             started.close();
             throw e;
