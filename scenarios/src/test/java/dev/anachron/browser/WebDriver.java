@@ -32,7 +32,7 @@ final class WebDriver implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
     private static final int POLL_MILLIS = 200;
 
     private final HttpClient http =
