@@ -298,7 +298,7 @@ export function clocksView(box, film, stage) {
     });
   }
 
-  /** Where somebody begins to lead: who relies on a lease then relies on it in vain. */
+  /** The moments at which a node begins to lead, after which an older lease is unsafe. */
   function drawReigns(context, x, frame) {
     context.font = '11px system-ui, sans-serif';
     context.textAlign = 'left';

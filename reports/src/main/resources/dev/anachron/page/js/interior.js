@@ -153,7 +153,7 @@ class Interior {
     return row === NONE ? 0 : Math.max(0, steps.value[row]);
   }
 
-  /** What stands in a place of a log: {term, entry}, or null. */
+  /** The content of a position in a log: {term, entry}, or null. */
   entry(party, slot, nanos) {
     const own = this.logs.get(party).slots.get(slot);
     const row = own === undefined ? NONE : rowAt(own, nanos);

@@ -286,7 +286,7 @@ export function timelineView(box, film, stage, parting) {
     });
   }
 
-  /** Within the bar what fits; what proves something stands beside its bar in full. */
+  /** A label is cut to fit its bar, but that of evidence is drawn in full beside it. */
   function textOf(context, frame, row, from, to) {
     const top = barTop(row);
     const words = film.word(film.operations.call[row])

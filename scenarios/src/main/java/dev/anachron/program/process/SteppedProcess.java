@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A process that gets its time with each line of input, and ends each step with a line. It needs nothing but two pipes. */
 public final class SteppedProcess {
-    /** Begins the last line of a step. A program in whose code this text stands works in steps. */
+    /** Begins the last line of a step. A program whose code contains this text works in steps. */
     public static final String STEP = "@anachron step";
 
     private static final String REUSABLE = "@anachron reusable";
