@@ -23,9 +23,11 @@ import dev.anachron.search.hunt.UnhuntableException;
 import dev.anachron.search.parallel.EngineException;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.UnreadableFileException;
-
+import java.io.File;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -33,11 +35,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
-
-import java.io.File;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.util.List;
 
 /** Converts exceptions into plain messages and exit codes. */
 final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {

@@ -5,17 +5,15 @@ import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.text.Lookalikes;
-
-import picocli.CommandLine;
-import picocli.CommandLine.Help;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.TypeConversionException;
-
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.TypeConversionException;
 
 /** The main class of the program. */
 public final class Main {

@@ -3,18 +3,16 @@ package dev.anachron.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Latency;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /** Measured values in a CSV file beside the scenario. */
 class MeasuredFilesTest {

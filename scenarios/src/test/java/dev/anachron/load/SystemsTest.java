@@ -14,19 +14,17 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.scenario.Setup;
 import dev.anachron.text.Place;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every system, with each of its levels and of its own settings, runs and serves its clients. */
 @Tag("slow")

@@ -5,14 +5,12 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a checker.

@@ -29,9 +29,6 @@ import dev.anachron.page.Findings;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
 import dev.anachron.run.Judgement;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +39,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Prints the verdicts on a history. */
 final class VerdictText {

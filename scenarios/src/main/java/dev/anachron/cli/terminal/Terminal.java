@@ -1,13 +1,11 @@
 package dev.anachron.cli.terminal;
 
 import dev.anachron.check.Verdict.Status;
-
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
-
-import java.io.PrintWriter;
-import java.nio.file.Path;
 
 /**
  * The output of a command.
