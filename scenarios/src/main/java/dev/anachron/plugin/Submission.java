@@ -33,6 +33,10 @@ final class Submission {
                     .map(Path::normalize)
                     .sorted()
                     .toList();
+            if (files.isEmpty()) {
+                throw new UnusableProtocolException(
+                        place, "it is empty; expected a program, or classes");
+            }
             if (files.stream().anyMatch(file -> file.toString().matches(".*\\.(class|jar)"))) {
                 return place;
             }

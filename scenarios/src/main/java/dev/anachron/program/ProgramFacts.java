@@ -68,7 +68,7 @@ final class ProgramFacts implements ConsensusState {
             }
             case APPLY ->
                 note(out, run.logs.applied(context.self(), reached(line), line.flag("duplicate")));
-            case SNAPSHOT -> note(out, new Fact.Snapshot(entry(line, "term"), false));
+            case SNAPSHOT -> note(out, new Fact.Snapshot(lastIncluded(line), false));
             case INSTALL -> note(out, new Fact.Snapshot(reached(line), true));
             case MATCH -> matches.put(node(line, "node"), line.index(0));
             case READ ->
@@ -100,6 +100,16 @@ final class ProgramFacts implements ConsensusState {
 
     private static Version entry(FactLine line, String era) {
         return new Version(line.number(era), line.index(1));
+    }
+
+    /** Elections compare the term of a snapshot in place of its last entry's (Raft, section 7). */
+    private Version lastIncluded(FactLine line) {
+        Version last = entry(line, "term");
+        if (ofRaft && last.position() == applied.position() && !last.equals(applied)) {
+            throw line.malformed("the snapshot ends with an entry of term " + applied.epoch()
+                    + "; expected that as 'term'");
+        }
+        return last;
     }
 
     private Version reached(FactLine line) {

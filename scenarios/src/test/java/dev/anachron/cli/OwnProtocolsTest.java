@@ -204,7 +204,7 @@ class OwnProtocolsTest {
                 "this is no jar; expected one, a folder of classes, a file in Java or a program"
             },
             {"", "expected one program in it"},
-            {"empty", "no class in it implements dev.anachron.spi.Protocol"},
+            {"empty", "it is empty; expected a program, or classes"},
         }) {
             source = folder.resolve(one[0]);
             assertThat(anachron("list")).isEqualTo(2);

@@ -1,5 +1,6 @@
 package dev.anachron.teach.grade;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
@@ -8,6 +9,7 @@ import dev.anachron.page.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.run.Judgement;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Storm;
@@ -58,11 +60,25 @@ record FailureCause(Judged judged) {
                         + Findings.named(judged, name)
                                 .map(one -> " " + one.promise())
                                 .orElse("")
-                : "Expected " + met.expectation().text() + ", but it was "
-                        + (met.expectation().demand().aboutNumber()
-                                ? Judgement.shown(judged, met)
-                                : met.measured())
+                : (name.equals("converged-after")
+                                ? "The cluster did not recover in time after the last fault. "
+                                : "")
+                        + "Expected " + met.expectation().text() + ", but it was " + measured(met)
                         + ".";
+    }
+
+    /** A share is written as the task writes its bound. */
+    private String measured(Met met) {
+        String shown = Judgement.shown(judged, met);
+        if (met.expectation().demand() instanceof Expectation.Compares demand
+                && met.expectation().text().endsWith("%")
+                && !shown.endsWith("%")) {
+            double share = judged.measure(met.expectation().subject());
+            return Double.isFinite(share)
+                    ? Digits.textBeside(100 * share, 100 * demand.bound(), 1) + "%"
+                    : shown;
+        }
+        return shown;
     }
 
     private Optional<String> missingElection() {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
@@ -67,7 +68,7 @@ class RaftLabTest {
     @Tag("long")
     void aStarterGetsNoPoints(String starter) throws IOException {
         assertThat(grade(LAB.resolve(starter), "ann").out())
-                .contains("\n0 of 100 points", "Expected availability");
+                .contains("\n0 of 100 points", "Expected availability", "but it was 0%");
     }
 
     @Test
@@ -103,10 +104,22 @@ class RaftLabTest {
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"mistakes.txt, 1", "later-mistakes.txt, 1", "variations.txt, 10"})
+    @CsvSource({
+        "mistakes.txt, 1",
+        "later-mistakes.txt, 1",
+        "missed-mistakes.txt, 5",
+        "variations.txt, 10"
+    })
     @EnabledIfSystemProperty(named = "anachron.mistakes", matches = ".+")
     void mistakesLosePointsAndVariationsNone(String file, int passing) throws Exception {
         Lab lab = LabReader.read(LAB.resolve("lab.yaml"));
+        // Seeds do not depend on the order, and most mistakes fail a quick task.
+        Lab huntsLast = new Lab(
+                lab.name(),
+                lab.secret(),
+                lab.tasks().stream()
+                        .sorted(Comparator.comparing(task -> task.hunt() != null))
+                        .toList());
         List<String> passed = new ArrayList<>();
         for (String row : Files.readAllLines(SOLUTIONS.resolve(file))) {
             String name = row.split(" \\| ", -1)[0];
@@ -115,7 +128,7 @@ class RaftLabTest {
                 OwnProtocols own = OwnProtocols.from(List.of(changed(file, name)));
                 try (own;
                         TraceStores stores = TraceStores.temporary()) {
-                    Grading.of(lab, "ann", stores, mark -> {
+                    Grading.of(huntsLast, "ann", stores, mark -> {
                         if (!mark.solved()) {
                             throw new CancellationException(
                                     mark.task().title() + ": " + mark.cause());
@@ -155,7 +168,11 @@ class RaftLabTest {
         "counts replies of an old term, 2c, a quorum is 3 of 5",
         "counts votes of an old term, 1c, a quorum is 3 of 5",
         "truncates at each append, 2b, which it had acknowledged",
-        "forgets the last term, 5c, election-restriction is broken"
+        "forgets the last term, 5c, election-restriction is broken",
+        "does not save a truncation, 3c, linearizable is broken",
+        "does not save its vote, 3c, before its crash",
+        "demands both, 2d, did not recover in time",
+        "does not answer a snapshot, 5d, did not recover in time"
     })
     @Sample.Rows({1, 4})
     void aClassicMistakeIsNamed(String mistake, String task, String cause) throws Exception {
@@ -190,7 +207,7 @@ class RaftLabTest {
                                 "ann")
                         .out())
                 .contains("\n0 of 100 points", "has no services", "by messages");
-        assertThat(grade(changed("later-mistakes.txt", "answers writes"), "ann", "--task", "2a")
+        assertThat(grade(changed("mistakes.txt", "answers writes"), "ann", "--task", "2a")
                         .out())
                 .contains("which is in no committed entry");
     }

@@ -1,6 +1,7 @@
 package dev.anachron.cli.teach;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anachron.cli.Ran;
 import java.io.IOException;
@@ -86,6 +87,34 @@ class UnattendedGradingTest {
         assertThat(output(waits, 2)).contains("C compiler", "work in steps");
         assertThat(folder.resolve("out")).doesNotExist();
         assertThat(output(steps, 0)).contains("20 of 20 points");
+    }
+
+    /** In a mount namespace of its own, an empty folder hides /proc, as on macOS and Windows. */
+    @Test
+    void withoutProcOnlyAProgramInStepsIsGraded() throws Exception {
+        String hide = "exec unshare -rm sh -c 'mount -t tmpfs none /proc && exec \"$@\"' sh \"$@\"";
+        assumeTrue(
+                new ProcessBuilder("sh", "-c", hide, "sh", "true").start().waitFor() == 0,
+                "no mount namespaces");
+        write("steps.py", answering);
+        ProcessBuilder steps = grade("--with", "steps.py", "--student", "a");
+        ProcessBuilder waits = grade("--with", DICE.toAbsolutePath().toString(), "--student", "a");
+        for (ProcessBuilder one : List.of(steps, waits)) {
+            one.command().addAll(0, List.of("sh", "-c", hide, "sh"));
+            // On Linux, Java finds its own libraries through /proc.
+            one.environment().put("LD_LIBRARY_PATH", System.getProperty("java.home") + "/lib");
+        }
+
+        assertThat(output(waits, 2)).contains("Linux's /proc", "work in steps");
+        assertThat(output(steps, 0)).contains("20 of 20 points");
+    }
+
+    @Test
+    void anEmptySubmissionIsCalledEmpty() throws Exception {
+        Files.createDirectories(folder.resolve("class/ann"));
+
+        output(grade("--submissions", "class"), 0);
+        assertThat(folder.resolve("out/grades.csv")).content().contains("ann,0,", "it is empty");
     }
 
     @Test
