@@ -13,6 +13,7 @@ public final class HuntedSwitches {
     private static final List<String> MISSED = List.of(
             "raft refuse-pre-vote-while-leader-is-known",
             "raft pre-vote-restarts-timer",
+            "raft reset-timer-on-any-request",
             "raft check-quorum-by-ticks",
             "raft add-before-caught-up",
             "raft token-without-epoch",

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each packed adapter with its releases, through the command line. */
@@ -94,5 +96,30 @@ class AdaptersIT {
     /** Each takes nine processes, so the sample of {@code .ci/run} has one. */
     static Stream<Row> verifiedRows() throws IOException {
         return firstRows().limit(Boolean.getBoolean("anachron.sample") ? 1 : Long.MAX_VALUE);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
+    @CsvFileSource(files = "../hunts.csv", numLinesToSkip = 1)
+    void aHuntFindsWhatTheManualSays(
+            String bug,
+            String adapter,
+            String release,
+            String scenario,
+            String options,
+            String output,
+            @TempDir Path out)
+            throws IOException {
+        List<String> words =
+                words(new Row(adapter, scenario, release, 1, output), "hunt", options.split(" "));
+        words.add("--out=" + out);
+
+        Ran ran = anachron(words);
+
+        assertThat(ran.output()).contains("Found in run", output);
+        assertThat(ran.exitCode()).isEqualTo(1);
+        assertThat(Files.readString(Path.of("../../../docs/guide/libraries.md")))
+                .contains(bug);
     }
 }
