@@ -1,0 +1,2 @@
+/** Classes of the JDK that TeaVM lacks. */
+package dev.anachron.browser.jdk;
