@@ -61,7 +61,7 @@ record RollCallAuditor(Auditor auditor, RollCall call) {
                 || !auditor.isInTrace(peer.fault())
                 || (peer.received() && !(end instanceof Delivered))
                 || !sent.from().equals(call.caller())
-                || sent.atNanos() < call.atNanos()
+                || (sent.atNanos() < call.atNanos() && peer.isObstacle())
                 || sent.atNanos() > call.untilNanos()) {
             return false;
         }

@@ -45,8 +45,8 @@ class StoryCasesTest {
         names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 (c1)
         paused-nodes-hear       |   | because n2 and n3 were paused & Without the pause              | hearing
         nemesis-raft            | 9 | n1 and n3 were paused & Without the pause              | hearing
-        nemesis-raft            | 7 | had not answered after & Without the jam             | did not stand
-        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led in the next 3
+        nemesis-raft            | 7 | no answer had come & Without the jam             | did not stand
+        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led for 3
         discovery               |   | s1 was paused & an answer from s1 & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & Without the partition          | not known
@@ -64,6 +64,22 @@ class StoryCasesTest {
         impatient-client        |   | (40 ms on the network)                    | did not answer
             altered-answer          |   | by an altered message & Without the corruption                        | n1 answered
             hidden-crash            |   | because n2 was down, and n3 was paused | , but n3 was paused
+            retry-voids-no-answer   |   | because n2 was down; n3 answered | n2 was down, and n3 was paused
+            lost-while-down         |   | because n1 was down, and the answer of n3 was lost | Accept to n1 was lost
+            first-missed-write      |   | acknowledged 2.26 s before & it kept the value that it had first | acknowledged 56 ms before
+            leader-out-of-sight     |   | since it saw only n1 | either. n4 stood
+            later-versions-lost     |   | 5 Push messages from n1 to n2 were lost | One Push message from n1 to n2 was lost
+            ordered-already         |   | n2 waited for 3 of the 4 replicas to commit | to order
+            another-timed-out       |   | n1 timed out when it had gone 200 ms | because
+            deposed-in-an-outage    |   | n3 stopped leading on n4's AppendReply | because
+            costliest-deadlock      |   | No node saw the whole cycle | found a deadlock
+            leader-no-more          |   | n1 was down | without a message
+            two-short-lock-waits    |   | n2 was down | was blocked for 1.21 s
+            restart-is-no-election  |   | 2 elections within 1.28 s | within 1.77 s
+            winner-that-was-read    |   | write x=402 ranked above | x=502 ranked above c1's write x=601
+            paused-before-its-crash |   | uma asked n1: n1 was paused | 1.242 s uma asked n1: n1 was down
+            later-round-is-no-refusal | | n2 was down | because n1 refused
+            answer-that-was-taken   |   | 2.156 s n2 answered | 2.256 s n2 answered
             lost-put-not-told       |   | Put message from proxy to n3 was lost | Get message
             without-any-fault       |   | 1 stale read instead of 2 | without any fault
             redis-split             |   | n1 removed entry 45@1 & Its own additions alone come to | overwritten
@@ -71,7 +87,7 @@ class StoryCasesTest {
             duel                    |   | n1 and n5 began a new ballot 271 times & higher ballot | No node led
             heartbeat-chooses-nothing | | the Accept to n1 and n3 was lost | because the Heartbeat
             paused-time-out         |   | paused | time-out of 741 ms
-            carried-over-wait       |   | had not answered after 125 ms | choose the command; n2
+            carried-over-wait       |   | and n5 after 125 ms | choose the command; n2
             own-lock-again          |   | arrived after c2 had been given the lock | while c2 held
             ballot-begun-before     |   | ballot | new ballot 3 times
             pre-votes-begin-no-term |   | pre-votes of a majority | began a new term 6

@@ -3,6 +3,7 @@ package dev.anachron.base;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ public sealed class DescriptionSearch implements Description permits Search {
     private OptionalLong number = OptionalLong.empty();
     private Version version = Version.NONE;
     private String text = "";
-    private Version sought = Version.NONE;
+    private Predicate<Version> sought = version -> false;
     private @Nullable Value item;
 
     DescriptionSearch(String name, LongPredicate wanted, String key) {
@@ -53,6 +54,11 @@ public sealed class DescriptionSearch implements Description permits Search {
 
     /** Whether the description contains this version, with or without a name. */
     public static boolean saysVersion(Described described, Version wanted) {
+        return saysVersion(described, wanted::equals);
+    }
+
+    /** The same for any of several versions. */
+    public static boolean saysVersion(Described described, Predicate<Version> wanted) {
         DescriptionSearch search = new DescriptionSearch("", value -> false, "");
         search.sought = wanted;
         return search.in(described);
@@ -158,7 +164,7 @@ public sealed class DescriptionSearch implements Description permits Search {
 
     @Override
     public Description value(Version value) {
-        found |= !sought.equals(Version.NONE) && value.equals(sought);
+        found |= !value.equals(Version.NONE) && sought.test(value);
         return this;
     }
 

@@ -12,11 +12,13 @@ import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the change that an answer should have shown. */
@@ -71,12 +73,15 @@ public final class WrongAnswers {
                     dropped,
                     blamed);
         }
-        Optional<Operation> acknowledged = named.or(() -> missed.stream()
-                        .flatMap(commit ->
-                                writer(commit.entry(), commit.command(), history).stream())
-                        .filter(one -> one.precedes(answer))
-                        .findFirst())
-                .or(() -> observed);
+        Optional<Operation> acknowledged = named.or(() -> Stream.concat(
+                        missed.stream()
+                                .flatMap(commit ->
+                                        writer(commit.entry(), commit.command(), history).stream())
+                                .filter(one -> one.precedes(answer))
+                                .findFirst()
+                                .stream(),
+                        observed.stream())
+                .min(Comparator.comparingLong(Operation::returnedNanos)));
         if (acknowledged.isPresent()) {
             Operation write = acknowledged.get();
             Change change = Change.of(write);

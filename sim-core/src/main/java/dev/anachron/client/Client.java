@@ -234,6 +234,12 @@ public final class Client implements Node {
         }
         if (response instanceof Response.Redirect redirect) {
             current.session.leaderIs(redirect.leader());
+            if (redirect.leader() != null && current.session.leader() == null) {
+                out.waits(
+                        settings.id(),
+                        to -> to.value("a leader that it could ask, since it saw only "
+                                + NodeId.list(settings.sees())));
+            }
         }
         if (from.equals(current.asked)) {
             if (response instanceof Response.Behind) {

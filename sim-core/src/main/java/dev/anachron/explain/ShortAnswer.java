@@ -177,6 +177,9 @@ public final class ShortAnswer {
                 && !(told.noted().fact() instanceof Fact.Ring)
                 && !(told.noted().fact() instanceof Fact.Lease lease
                         && lease.change() == Fact.Lease.Change.EXPIRED));
+        if (outcome(story).orElse(null) instanceof TransactionClaim.Deadlock) {
+            rest.removeIf(Step.Disturbed.class::isInstance);
+        }
         Claims steps = new Claims(rest);
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : MECHANISMS.stream()
@@ -213,7 +216,16 @@ public final class ShortAnswer {
                                 steps.all(OutageClaim.Candidacies.class),
                                 steps.all(Path.Refused.class).map(Claim.class::cast))
                         .toList()
-                : Stream.concat(own.stream().limit(2), steps.all(OutageClaim.TimedOut.class))
+                : Stream.concat(
+                                own.stream().limit(2),
+                                steps.all(OutageClaim.TimedOut.class)
+                                        .filter(late -> stretches
+                                                        .get(0)
+                                                        .time()
+                                                        .overlapNanos(
+                                                                late.atNanos() - late.nanos(),
+                                                                late.atNanos())
+                                                > 0))
                         .toList();
     }
 }

@@ -263,7 +263,7 @@ public final class Waits {
     /** The time from the first leader to the last one. */
     private static List<Wait> reigns(Dossier part) {
         List<Noted> elected =
-                part.timeline().leaderships().stream().map(Span::began).toList();
+                part.timeline().elections().stream().map(Span::began).toList();
         return elected.size() < 2
                 ? List.of()
                 : List.of(new Wait(

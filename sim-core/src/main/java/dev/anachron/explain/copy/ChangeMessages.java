@@ -83,8 +83,10 @@ record ChangeMessages(
                 boolean wanted = lacking.contains(sent.to());
                 List<Object> link =
                         List.of(sent.from(), sent.to(), sent.message().type());
-                boolean carries =
-                        gaining.contains(sent.cause()) || names(sent) || sendingLog.contains(link);
+                boolean carries = gaining.contains(sent.cause())
+                        || names(sent)
+                        || sendingLog.contains(link)
+                        || (wanted && namesLater(sent));
                 if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
                     follow(sent, addressed, carriers);
                 }
@@ -148,5 +150,12 @@ record ChangeMessages(
 
     private boolean names(Sent sent) {
         return DescriptionSearch.saysVersion(sent.message(), change.version());
+    }
+
+    /** A later version of the object would have served as well. */
+    private boolean namesLater(Sent sent) {
+        return copies.presence() instanceof VersionPresence versions
+                && DescriptionSearch.saysKey(sent.message(), versions.key())
+                && DescriptionSearch.saysVersion(sent.message(), versions::covers);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** Follows a change forward: who made it, where its copies ended on their way to other nodes, and how nodes lost it. */
@@ -38,6 +39,9 @@ final class ChangePaths {
     private final Change change;
     private final long untilNanos;
 
+    /** Whether a write can be the one that won against the change. */
+    private final Predicate<Operation> survived;
+
     /** Up to the last moment. */
     final Copies copies;
 
@@ -45,6 +49,11 @@ final class ChangePaths {
     private boolean explained;
 
     ChangePaths(StoryBuilder story, Change change, long untilNanos) {
+        this(story, change, untilNanos, write -> true);
+    }
+
+    ChangePaths(StoryBuilder story, Change change, long untilNanos, Predicate<Operation> survived) {
+        this.survived = survived;
         this.story = story;
         this.change = change;
         this.untilNanos = untilNanos;
@@ -136,8 +145,7 @@ final class ChangePaths {
         QuorumSets quorums = new QuorumSets(story, change);
         if (new VersionConflicts(story, change).tellKept(then, versions, atNanos)) {
             explained = true;
-        } else if (made != null
-                && !(untilNanos == SimTime.NEVER && tellEarlierWinner(write -> true))) {
+        } else if (made != null && !(untilNanos == SimTime.NEVER && tellEarlierWinner())) {
             if (!quorums.tellConfirmed(made, atNanos)
                     && then.keepers().equals(then.holders())
                     && !(explained && then.holders().isEmpty())) {
@@ -150,7 +158,7 @@ final class ChangePaths {
     }
 
     /** Tells of an earlier write with a greater number, unless the loss is explained; returns whether it did. */
-    boolean tellEarlierWinner(Predicate<Operation> survived) {
+    boolean tellEarlierWinner() {
         boolean told =
                 !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
         explained |= told;
@@ -171,8 +179,7 @@ final class ChangePaths {
                         told.invokedNanos(),
                         untilNanos,
                         reason -> concerned.test(reason.node()))
-                || (dropped
-                        && (tellEarlierWinner(write -> true) || losses.tellForgottenBefore(told)));
+                || (dropped && (tellEarlierWinner() || losses.tellForgottenBefore(told)));
     }
 
     /** Tells how some nodes lost it; returns whether any did. */
@@ -250,7 +257,7 @@ final class ChangePaths {
     }
 
     /** Tells from where some nodes got an older version after a moment. */
-    void tellOlder(long sinceNanos, Predicate<Version> concerned) {
+    void tellOlder(long sinceNanos, BiPredicate<NodeId, Version> concerned) {
         if (!(copies.presence() instanceof VersionPresence versions)
                 || copies.gains.keySet().stream().noneMatch(copies::got)) {
             return;
@@ -258,7 +265,7 @@ final class ChangePaths {
         List<Noted> facts = versions.older.keySet().stream()
                 .filter(noted -> noted.atNanos() > sinceNanos
                         && !copies.losses.containsKey(noted)
-                        && concerned.test(((Fact.Stored) noted.fact()).version()))
+                        && concerned.test(noted.node(), ((Fact.Stored) noted.fact()).version()))
                 .limit(LOSSES_AT_MOST)
                 .toList();
         CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {

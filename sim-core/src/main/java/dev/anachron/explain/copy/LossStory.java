@@ -65,7 +65,7 @@ public final class LossStory {
         paths.tellUsurper();
         if (told != null) {
             List<NodeId> lacking = paths.tellHolders(told.returnedNanos());
-            paths.tellOlder(told.returnedNanos(), version -> true);
+            paths.tellOlder(told.returnedNanos(), (node, version) -> true);
             long lostNanos =
                     election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
             paths.tellMessages(

@@ -199,7 +199,10 @@ public final class ReadStory {
     private long follow(Change change) {
         long answeredNanos = exchange.answeredNanos();
         ChangePaths paths = new ChangePaths(
-                story, change, ownVersion().map(own -> own.atNanos() - 1).orElse(answeredNanos));
+                story,
+                change,
+                ownVersion().map(own -> own.atNanos() - 1).orElse(answeredNanos),
+                write -> write.version().equals(answer.version()));
         Copies copies = paths.copies;
         paths.tellMade();
         List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
@@ -292,9 +295,12 @@ public final class ReadStory {
                 ? paths.copies.holders().contains(server)
                 : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
         if (hadIt || (told != null && Durability.lost(story.part).contains(told))) {
-            paths.tellEarlierWinner(write -> write.version().equals(answer.version()));
+            paths.tellEarlierWinner();
         }
-        paths.tellOlder(knownNanos, answer.version()::equals);
+        paths.tellOlder(
+                knownNanos,
+                (node, version) -> version.equals(answer.version())
+                        && (lacking.contains(node) || !paths.copies.losses.isEmpty()));
         rules.tellLoweredGuarantee(answer);
         if (!hadIt && !paths.isExplained()) {
             rules.of(answer).ifPresentOrElse(rules::tell, paths::tellRuleOfWriter);

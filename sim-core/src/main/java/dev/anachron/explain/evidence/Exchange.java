@@ -33,11 +33,11 @@ public record Exchange(
         NodeId client = operation.client();
         NodeId server = operation.servedBy();
         List<Sent> requests = new ArrayList<>();
-        Noted served = null;
+        List<Noted> accounts = new ArrayList<>();
         Completed completed = null;
         for (TraceEvent event : trace.events()) {
             if (event.atNanos() > operation.returnedNanos()
-                    || (completed != null && served != null)) {
+                    || (completed != null && !accounts.isEmpty())) {
                 break;
             } else if (event.atNanos() < operation.invokedNanos()) {
                 continue;
@@ -51,13 +51,20 @@ public record Exchange(
                     && noted.node().equals(server)
                     && noted.fact() instanceof Fact.Served answer
                     && answer.client().equals(client)) {
-                served = noted;
+                accounts.add(noted);
             } else if (event instanceof Completed end && end.operation() == operation.id()) {
                 completed = end;
             }
         }
-        long answeredNanos =
-                served != null ? served.atNanos() : answeredNanos(operation, completed, trace);
+        // A node may have served several attempts, but the client took only one answer.
+        long sentNanos = accounts.size() == 1
+                ? accounts.get(0).atNanos()
+                : answeredNanos(operation, completed, trace);
+        Noted served = accounts.stream()
+                .filter(one -> one.atNanos() <= sentNanos)
+                .reduce((one, later) -> later)
+                .orElse(null);
+        long answeredNanos = served == null ? sentNanos : served.atNanos();
         Sent asked = requests.stream()
                 .filter(sent -> sent.atNanos() <= answeredNanos)
                 .reduce((one, later) -> later)

@@ -17,6 +17,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +28,9 @@ public record ElectionStory(StoryBuilder story, Interval time) {
     private static final int CHANGES_AT_MOST = 2;
 
     public List<Claim> tell() {
-        List<RoleSpan> leaders = story.timeline().leaderships();
+        List<RoleSpan> leaders = story.timeline().leaderships().stream()
+                .filter(led -> led.fromNanos() <= time.toNanos())
+                .toList();
         List<Stretch> changes = new ArrayList<>();
         story.state(leaders.get(0).began());
         for (int i = 1; i < leaders.size() && i <= CHANGES_AT_MOST; i++) {
@@ -78,7 +81,12 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         .ifPresent(claims::add);
             }
         }
-        bid(rival, led, next).ifPresent(bid -> claims.addAll(unheard(bid, led)));
+        // The node that misses the leader first need not be the one that takes over.
+        bid(rival, led, next)
+                .or(() -> story.nodes().stream()
+                        .flatMap(node -> bid(node, led, next).stream())
+                        .min(Comparator.comparingLong(TimerFired::atNanos)))
+                .ifPresent(bid -> claims.addAll(unheard(bid, led)));
         return new Stretch(
                 new Interval(
                         claims.stream()
@@ -124,6 +132,23 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         .mapToLong(Delivered::atNanos)
                         .reduce(Math.min(led.fromNanos(), fired.atNanos()), Math::max),
                 fired.atNanos());
+        // Its last message came from a node that led no more, or a restart has set its timer anew.
+        if (story.timeline().roles().stream()
+                        .anyMatch(role -> role.node().equals(led.node())
+                                && role.fromNanos() >= led.toNanos()
+                                && role.fromNanos() < silence.fromNanos())
+                || story.timeline()
+                        .crashes(node, 0)
+                        .anyMatch(down ->
+                                down.overlapNanos(silence.fromNanos(), silence.toNanos()) > 0)) {
+            return List.copyOf(StretchStory.stopped(
+                            story,
+                            List.of(led.node()),
+                            new Interval(
+                                    led.fromNanos(), Math.min(led.toNanos(), fired.atNanos()) + 1))
+                    .stream()
+                    .toList());
+        }
         RollCall call = RollCalls.ofLeader(story, led.node(), silence, List.of(node));
         Optional<Claim> obstacle = StretchStory.stopped(
                         story,

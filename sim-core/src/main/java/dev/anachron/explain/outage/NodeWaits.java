@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -39,7 +40,8 @@ record NodeWaits(StoryBuilder story) {
     List<RollCall> longest(long sinceNanos, Interval stretch, Predicate<Reason> wanted) {
         List<Wait> waits = new ArrayList<>();
         Map<List<NodeId>, Reason> open = new LinkedHashMap<>();
-        for (Reason reason : Reasons.between(story.trace(), sinceNanos, stretch.toNanos())) {
+        List<Reason> reasons = Reasons.between(story.trace(), sinceNanos, stretch.toNanos());
+        for (Reason reason : reasons) {
             List<NodeId> key = List.of(reason.node(), reason.party());
             Reason before = open.get(key);
             // A client's retry goes on with the same wait, but a node that waits again has begun a
@@ -59,9 +61,9 @@ record NodeWaits(StoryBuilder story) {
                 .sorted(Comparator.comparingLong(one -> -one.time.nanos()))
                 .filter(one -> told.add(one.reason.why()))
                 .limit(WAITS_AT_MOST)
-                .filter(one -> !mayHaveEnded(one))
-                .flatMap(wait ->
-                        Stream.of(rollCall(wait)).filter(call -> !mayBeAnswered(wait, call)))
+                .map(this::upToAnswer)
+                .filter(one -> one.time.nanos() > 0)
+                .flatMap(wait -> rollCall(wait, reasons).stream())
                 .toList();
         // Of a node's shorter waits, only those matter in which something went wrong.
         Set<NodeId> callers = new TreeSet<>();
@@ -93,7 +95,7 @@ record NodeWaits(StoryBuilder story) {
     }
 
     /** The messages are those of the handler that began to wait. A leader's next message to a follower asks for its whole log. */
-    private RollCall rollCall(Wait wait) {
+    private Optional<RollCall> rollCall(Wait wait, List<Reason> reasons) {
         Reason reason = wait.reason;
         RoleSpan role = story.timeline().role(reason.node(), wait.time.fromNanos());
         boolean replicates = reason.needed() > 0 && role != null && role.leads();
@@ -101,6 +103,13 @@ record NodeWaits(StoryBuilder story) {
                 replicates ? askingTypes(reason.node(), wait.time.toNanos()) : new TreeSet<>();
         Set<NodeId> unasked = new TreeSet<>(story.nodes());
         unasked.remove(reason.node());
+        List<Peer> earlier = role != null && replicates
+                ? earlierAnswers(wait, reasons, role, asking)
+                : List.of();
+        if (replicates && earlier.size() >= reason.needed()) {
+            return Optional.empty();
+        }
+        earlier.forEach(peer -> unasked.remove(peer.node()));
         Interval time = new Interval(
                 replicates ? wait.time.fromNanos() : reason.atNanos(), wait.time.toNanos());
         List<Peer> peers = new RollCalls(
@@ -120,47 +129,68 @@ record NodeWaits(StoryBuilder story) {
             peers = List.of(); // they may have been replies, which need no answer
         }
         long obstacles = peers.stream().filter(Peer::isObstacle).count();
-        long possible = peers.size()
+        long possible = earlier.size()
+                + peers.size()
                 - obstacles
                 + (role == null && peers.size() >= reason.needed() ? 0 : unasked.size());
         // A peer is not to blame for being late if its message left in the second half of the wait.
-        return new RollCall(
+        boolean hadTime = peers.stream()
+                .filter(peer -> peer.fate() == Fate.LATE && peer.isObstacle())
+                .allMatch(peer -> 2 * (peer.message().atNanos() - time.fromNanos()) < time.nanos());
+        return Optional.of(new RollCall(
                 time.fromNanos(),
                 time.toNanos(),
                 reason.node(),
                 reason.why(),
-                peers,
+                Stream.concat(peers.stream(), earlier.stream()).toList(),
                 obstacles > 0
-                        // Answers that came before the roll call are not in it.
+                        && hadTime
                         && time.fromNanos() == reason.atNanos()
-                        && peers.stream()
-                                .allMatch(peer -> peer.fate() != Fate.LATE
-                                        || !peer.isObstacle()
-                                        || peer.message().atNanos() - time.fromNanos()
-                                                < time.toNanos()
-                                                        - peer.message().atNanos())
-                        && possible < reason.needed());
+                        && possible < reason.needed()));
     }
 
-    /** Whether the node has applied an entry or answered the party between its words and the stretch. */
-    private boolean mayHaveEnded(Wait wait) {
+    /** A wait ends with the answer to its party. An entry that was applied before the stretch may have ended it, too. */
+    private Wait upToAnswer(Wait wait) {
         Reason reason = wait.reason;
+        long fromNanos = wait.time.fromNanos();
         return story.trace().events().stream()
-                .takeWhile(one -> one.atNanos() < wait.time.fromNanos())
+                .takeWhile(one -> one.atNanos() < wait.time.toNanos())
                 .filter(one -> one.cause() > reason.cause())
-                .anyMatch(one -> (one instanceof Noted noted
+                .filter(one -> (one instanceof Noted noted
+                                && noted.atNanos() < fromNanos
                                 && noted.node().equals(reason.node())
                                 && noted.fact() instanceof Fact.Apply)
                         || (one instanceof Sent sent
                                 && sent.from().equals(reason.node())
                                 && sent.to().equals(reason.party())
-                                && sent.message() instanceof Response));
+                                && sent.message() instanceof Response))
+                .findFirst()
+                .map(end -> new Wait(
+                        reason, new Interval(fromNanos, Math.max(fromNanos, end.atNanos()))))
+                .orElse(wait);
     }
 
-    /** If a later message is only late, the answer to the first one may have come in time. */
-    private static boolean mayBeAnswered(Wait wait, RollCall call) {
-        return call.atNanos() > wait.reason.atNanos()
-                && call.peers().stream().anyMatch(peer -> peer.fate() == Fate.LATE);
+    /** The peers that may have answered a leader's earlier messages for this wait. A client's retry voids no answer. */
+    private List<Peer> earlierAnswers(
+            Wait wait, List<Reason> reasons, RoleSpan role, Set<String> asking) {
+        Reason first = reasons.stream()
+                .filter(one -> one.node().equals(role.node())
+                        && one.party().equals(wait.reason.party())
+                        && one.why().equals(wait.reason.why())
+                        && one.atNanos() >= role.fromNanos())
+                .findFirst()
+                .orElse(wait.reason);
+        return new RollCalls(
+                        story,
+                        role.node(),
+                        new Interval(first.atNanos(), wait.time.toNanos()),
+                        sent -> sent.cause() >= first.cause()
+                                && sent.atNanos() < wait.time.fromNanos()
+                                && asking.contains(sent.message().type()))
+                .peers(sent -> true).stream()
+                        .filter(peer ->
+                                peer.fate() == Fate.ANSWERED || peer.fate() == Fate.RECEIVED)
+                        .toList();
     }
 
     /** The types of the messages that a leader has sent as it began to wait for answers. Others, such as a mere heartbeat, ask for none. */

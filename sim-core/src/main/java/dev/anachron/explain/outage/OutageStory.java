@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.explain.RollCall;
@@ -13,6 +14,7 @@ import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.coordination.SessionSteps;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
@@ -20,6 +22,7 @@ import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.TimerFired;
 
 import java.util.ArrayList;
@@ -52,12 +55,15 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 .filter(one -> one.invokedNanos() == time.fromNanos()
                         && one.returnedNanos() == time.toNanos())
                 .findFirst();
+        tellSteppingDown();
         List<Stretch> stretches = stretches();
         stretches.forEach(stretch -> stretch.claims().stream()
+                .filter(one -> !repeats(one))
                 .sorted(Comparator.comparing(one -> one instanceof RollCall))
                 .forEach(story::add));
         slow.flatMap(one -> timeSpent(one, story.part)).ifPresent(story::add);
         tellElections();
+        tellGivingUp();
         SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
                 .forEach(story::add);
         story.tellDriftingClocks();
@@ -135,6 +141,38 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                     }
                 });
         return found.stream().filter(one -> operation.latencyNanos() > 0).findFirst();
+    }
+
+    /** Two stretches may call the roll of the same requests. */
+    private boolean repeats(Claim claim) {
+        return claim instanceof RollCall call
+                && story.told()
+                        .all(RollCall.class)
+                        .anyMatch(told -> told.atNanos() == call.atNanos()
+                                && told.caller().equals(call.caller())
+                                && told.what().equals(call.what()));
+    }
+
+    private void tellSteppingDown() {
+        story.timeline().leaderships().stream()
+                .map(RoleSpan::ended)
+                .filter(end -> end instanceof Noted && time.contains(end.atNanos()))
+                .limit(1)
+                .map(Noted.class::cast)
+                .forEach(end -> story.inputsBefore(end).stream()
+                        .limit(1)
+                        .forEach(input ->
+                                story.add(new OutageClaim.SteppedDown(end.atNanos(), end, input))));
+    }
+
+    /** A client that waits out its time-out makes the outage outlast the fault. */
+    private void tellGivingUp() {
+        story.part.history().operations().stream()
+                .filter(one -> one.client().equals(client)
+                        && one.outcome() == Outcome.INFO
+                        && one.returnedNanos() == time.toNanos())
+                .limit(1)
+                .forEach(one -> story.add(new Copy.GaveUp(one.returnedNanos(), one)));
     }
 
     private void tellElections() {

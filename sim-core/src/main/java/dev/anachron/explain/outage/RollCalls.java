@@ -14,7 +14,6 @@ import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Reason;
-import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -176,11 +176,28 @@ final class RollCalls {
         calls.forEach(call -> peers.merge(
                 call.sent.to(),
                 peer(call, refusals, isNew.test(call.sent)),
-                (one, later) -> later.fate().compareTo(one.fate()) > 0
-                                && (later.fate() != Fate.LATE || later.isObstacle())
-                        ? later
-                        : one));
+                (one, later) -> saysMore(later, one) ? later : one));
         return List.copyOf(peers.values());
+    }
+
+    private static boolean saysMore(Peer later, Peer first) {
+        // That a client's retry got through does not show why it was needed.
+        boolean retry = List.of(Fate.SILENT, Fate.RECEIVED, Fate.ANSWERED).contains(later.fate())
+                && first.fate() != Fate.LATE
+                && first.isObstacle()
+                && first.fault() != null
+                && later.message().message() instanceof Request;
+        return !retry
+                && later.fate().compareTo(first.fate()) > 0
+                && (later.fate() != Fate.LATE || later.isObstacle());
+    }
+
+    /** {@code DOWN} or {@code PAUSED}; empty if the peer ran at that moment. */
+    private Optional<Fate> stopped(Call call, long atNanos) {
+        return Optional.ofNullable(story.timeline().stop(call.sent.to(), atNanos))
+                .map(stop -> stop.began().change() == ProcessChanged.Change.PAUSED
+                        ? Fate.PAUSED
+                        : Fate.DOWN);
     }
 
     private Peer peer(Call call, Map<Integer, String> refusals, boolean isNew) {
@@ -201,7 +218,11 @@ final class RollCalls {
         return new Peer(
                 call.sent,
                 fate,
-                disturbance == null || fate == Fate.ANSWERED || fate == Fate.RECEIVED
+                disturbance == null
+                                || fate == Fate.ANSWERED
+                                || fate == Fate.RECEIVED
+                                || (fate == Fate.DOWN
+                                        && disturbance.effect() == Disturbance.Effect.LOST)
                         ? null
                         : story.strike(disturbance.fault()),
                 refused ? why : "",
@@ -212,19 +233,21 @@ final class RollCalls {
 
     private Fate fate(Call call, boolean isNew, boolean refused) {
         boolean replied = call.reply != null && call.reply.atNanos() <= time.toNanos();
-        Span<ProcessChanged> stop = story.timeline().stop(call.sent.to(), time.toNanos() - 1);
+        Optional<Fate> atFirst = stopped(call, call.sent.atNanos());
+        Optional<Fate> atLast = stopped(call, time.toNanos() - 1);
         if (call.answered) {
             return refused ? Fate.REFUSED : Fate.ANSWERED;
         } else if (call.dropped != null && replied) {
             return Fate.ANSWER_LOST;
         } else if (call.dropped != null && call.handled == null) {
             return switch (call.dropped.disturbance().effect()) {
-                case RECEIVER_DOWN -> Fate.DOWN;
+                case RECEIVER_DOWN -> atFirst.orElse(Fate.DOWN);
                 case QUEUE_FULL -> Fate.QUEUE_FULL;
-                default -> Fate.LOST;
+                // A node that was down would not have answered either.
+                default -> atFirst.filter(Fate.DOWN::equals).orElse(Fate.LOST);
             };
-        } else if (stop != null && !replied) {
-            return stop.began().change() == ProcessChanged.Change.PAUSED ? Fate.PAUSED : Fate.DOWN;
+        } else if (atLast.isPresent() && !replied) {
+            return atFirst.filter(fate -> call.handled == null).orElse(atLast.get());
         } else if (call.delay != null) {
             return Fate.LATE;
         } else if (call.handled == null) {

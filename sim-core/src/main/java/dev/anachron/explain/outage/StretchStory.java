@@ -157,7 +157,7 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                         .anyMatch(one -> one.leads()
                                 || (one.role().stands()
                                         && one.role().kind() != RoleKind.PROPOSER))) {
-            claims.add(new Path.Leaderless(time.fromNanos(), time.toNanos()));
+            claims.add(leaderless());
         }
         leaders.stream()
                 .filter(leader -> leaders.size() == 1)
@@ -173,6 +173,22 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                                     && story.nodes().contains(one.node())));
         }
         return claims;
+    }
+
+    /** The whole time between two leaders, of which the stretch may be a part. */
+    private Claim leaderless() {
+        List<RoleSpan> all = story.timeline().leaderships();
+        return new Path.Leaderless(
+                all.stream()
+                        .mapToLong(RoleSpan::toNanos)
+                        .filter(end -> end <= time.fromNanos())
+                        .max()
+                        .orElse(0),
+                all.stream()
+                        .mapToLong(RoleSpan::fromNanos)
+                        .filter(start -> start > time.fromNanos())
+                        .min()
+                        .orElse(story.trace().endNanos()));
     }
 
     /** Those of these parties that did not run at the end of a time. */

@@ -49,7 +49,8 @@ record OutageSentences(Notation say) {
                     + say.names(beats.followers()) + " did not stand for election";
         } else if (claim instanceof OutageClaim.Unheard silence) {
             Part delay = silence.delay();
-            return say.name(silence.node()) + " timed out after " + SimTime.length(silence.nanos())
+            return say.name(silence.node()) + " timed out when it had gone "
+                    + SimTime.length(silence.nanos())
                     + " without a message from the leader " + say.name(silence.leader())
                     + (silence.sent() ? "" : ", which had sent it none")
                     + (delay == null ? "" : " (" + part(delay) + ")");
@@ -172,10 +173,12 @@ record OutageSentences(Notation say) {
             case LOST -> message + " to " + who + " was " + lost;
             case QUEUE_FULL -> message + " to " + who + " was dropped from a full queue";
             case LATE ->
-                who + " had not answered after "
+                "no answer had come from " + who + " after "
                         + SimTime.length(call.untilNanos() - peer.message().atNanos())
                         + (delay == null ? "" : " (" + delay(delay, peer, many) + ")");
-            case SILENT -> who + " got " + message + ", but sent nothing back";
+            case SILENT ->
+                who + " got " + message + ", but sent nothing back by "
+                        + SimTime.moment(call.untilNanos());
             case RECEIVED -> who + " got " + message;
             case ANSWER_LOST -> (many ? "the answers of " : "the answer of ") + who + was + lost;
             case REFUSED ->
@@ -183,7 +186,11 @@ record OutageSentences(Notation say) {
                         + (peer.why().isEmpty() && peer.answer() != null
                                 ? " answered \"" + answer(peer.answer()) + "\""
                                 : (many ? " each" : "") + " refused (" + peer.why() + ")");
-            case ANSWERED -> who + " answered";
+            case ANSWERED ->
+                who
+                        + (peer.message().atNanos() < call.atNanos()
+                                ? " answered an earlier message"
+                                : " answered");
         };
     }
 

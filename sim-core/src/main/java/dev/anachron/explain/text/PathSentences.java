@@ -51,8 +51,7 @@ record PathSentences(Notation say) {
                             .collect(Collectors.joining(", and "))
                     + ".";
         }
-        return "No node led in the next " + SimTime.length(path.untilNanos() - path.atNanos())
-                + ".";
+        return "No node led for " + SimTime.length(path.untilNanos() - path.atNanos()) + ".";
     }
 
     /** Continues a number; mutual messages are told without their directions. */

@@ -61,7 +61,7 @@ final class BlockingStory {
                 .sorted(Comparator.comparingInt(JournalEntry::index))
                 .toList()) {
             for (TransactionAttempt holder : steps.index.others(wait).toList()) {
-                List<Object> pair = List.of(wait.attempt().client(), holder);
+                List<Object> pair = List.of(wait.attempt().client(), holder, place(wait.node()));
                 Queue before = queues.getOrDefault(pair, new Queue(holder, new ArrayList<>(), 0));
                 long releasedNanos = locks.release(holder, wait)
                         .map(JournalEntry::atNanos)
@@ -102,8 +102,13 @@ final class BlockingStory {
     }
 
     private boolean isSamePlace(NodeId one, NodeId other) {
+        return place(one).equals(place(other));
+    }
+
+    /** Locks belong to a shard, or else to a node. */
+    private Object place(NodeId node) {
         Shards shards = steps.run.trace().shards();
-        return shards.divided() ? shards.of(one).equals(shards.of(other)) : one.equals(other);
+        return shards.divided() ? shards.of(node) : node;
     }
 
     /** The end of a step that takes time; otherwise -1. */

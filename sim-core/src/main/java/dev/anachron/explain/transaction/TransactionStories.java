@@ -21,8 +21,10 @@ import dev.anachron.spi.internal.TransactionStep.Voted;
 import dev.anachron.spi.internal.TransactionStep.Waited;
 import dev.anachron.trace.JournalEntry;
 
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -198,8 +200,7 @@ public final class TransactionStories {
         LockWaits locks = new LockWaits(steps.index, steps.run);
         boolean undisturbed =
                 steps.story.strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
-        List<TransactionAttempt> losers = new ArrayList<>();
-        long lostNanos = 0;
+        Map<TransactionAttempt, Long> lostNanos = new LinkedHashMap<>();
         for (int i = 0; i < own.size(); i++) {
             TransactionAttempt one = own.get(i);
             Optional<TransactionAttempt> loser = aborts.isConflict(one)
@@ -210,21 +211,24 @@ public final class TransactionStories {
                                     .filter(other -> locks.deadlock(other).contains(entry)))
                             .findFirst();
             if (loser.isPresent()) {
-                losers.add(loser.get());
+
                 long nextNanos = i + 1 < own.size()
                         ? own.get(i + 1).entries.get(0).atNanos()
                         : wait.toNanos();
-                lostNanos += undisturbed && !one.committed()
+                long nanos = undisturbed && !one.committed()
                         ? nextNanos - one.entries.get(0).atNanos()
                         : one.all(Waited.class)
                                 .mapToLong(entry -> locks.endNanos(entry) - entry.atNanos())
                                 .sum();
+                lostNanos.merge(loser.get(), nanos, Long::sum);
             }
         }
-        if (losers.isEmpty() || 2 * lostNanos < wait.nanos()) {
+        if (lostNanos.isEmpty()
+                || 2 * lostNanos.values().stream().reduce(0L, Long::sum) < wait.nanos()) {
             return false;
         }
-        aborts.tell(losers.get(0));
+        aborts.tell(Collections.max(lostNanos.entrySet(), Map.Entry.comparingByValue())
+                .getKey());
         return true;
     }
 

@@ -182,7 +182,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 + NodeId.list(nodes);
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
                 .labelled(FaultWords.of("clock", nodes) + " " + state())
-                .told(clock + " " + began() + ".", clock + " " + ended() + ".");
+                .told(clock + " " + began() + ".", clock + " " + ended(nodes.size() > 1) + ".");
     }
 
     private String began() {
@@ -200,13 +200,15 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         return trouble instanceof Correction ? "began to return to the true time" : "stopped";
     }
 
-    private String ended() {
+    private String ended(boolean many) {
         if (back.stays()) {
             return trouble instanceof Drift || trouble instanceof Frozen
                     ? "ran at the right speed again, still wrong"
-                    : "stayed as it was";
+                    : many ? "stayed as they were" : "stayed as it was";
         }
-        return back.slewPpb() == 0 ? "was set right" : "began to return to the true time";
+        return back.slewPpb() == 0
+                ? (many ? "were" : "was") + " set right"
+                : "began to return to the true time";
     }
 
     private String what() {

@@ -76,7 +76,7 @@ final class Ordering {
 
     /** A request gets one number in a view, however often it is sent. It waits while no number is free. */
     void propose(Request request, Outbox out) {
-        if (numbered.getOrDefault(request.client(), 0L) >= request.serial()) {
+        if (hasNumber(request)) {
             return;
         }
         if (!isBetweenWaterMarks(last + 1)) {
@@ -88,6 +88,10 @@ final class Ordering {
         accept(proposal, out);
         replica.broadcast(new PrePrepare(proposal), out);
         advance(at, out);
+    }
+
+    boolean hasNumber(Request request) {
+        return numbered.getOrDefault(request.client(), 0L) >= request.serial();
     }
 
     void proposeWaiting(Outbox out) {

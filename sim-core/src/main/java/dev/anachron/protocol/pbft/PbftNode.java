@@ -93,7 +93,7 @@ final class PbftNode implements Node {
         } else if (replica.hasBegun() && !relayed) {
             replica.relay(request, out);
         }
-        replica.reasons.waitsForExecution(request, out);
+        replica.reasons.waitsForExecution(request, ordering.hasNumber(request), out);
     }
 
     @Override

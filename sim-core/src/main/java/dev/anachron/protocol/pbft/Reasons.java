@@ -23,9 +23,14 @@ final class Reasons {
 
     // Requests
 
-    void waitsForExecution(Request request, Outbox out) {
+    void waitsForExecution(Request request, boolean ordered, Outbox out) {
         if (!replica.hasExecuted(request)) {
-            out.waits(request.client(), execution);
+            out.waits(
+                    request.client(),
+                    ordered || replica.leads() || !replica.hasBegun()
+                            ? execution
+                            : to -> to.value("the primary " + replica.primary()
+                                    + " to order the request, and for " + execution()));
         }
     }
 
@@ -33,11 +38,11 @@ final class Reasons {
         if (!replica.hasBegun()) {
             return "the end of a view change";
         }
-        return replica.leads()
-                ? quorum() + " to commit the request"
-                : "the primary " + replica.primary() + " to order the request, and for " + quorum()
-                        + " to commit it, with a time-out of at least "
-                        + SimTime.length(replica.rules.timeoutNanos());
+        return quorum() + " to commit the request"
+                + (replica.leads()
+                        ? ""
+                        : ", with a time-out of at least "
+                                + SimTime.length(replica.rules.timeoutNanos()));
     }
 
     void waitsForNumbers(Request request, Outbox out) {

@@ -61,7 +61,7 @@ final class Election {
 
     private void onVote(Looking looking, NodeId from, Notification message, Outbox out) {
         if (message.round() < peer.round()) {
-            peer.reasons.refusesOldRound(from, out);
+
             out.send(from, peer.notification());
             return;
         }

@@ -40,10 +40,6 @@ final class Reasons {
         return "a majority to agree on a leader";
     }
 
-    void refusesOldRound(NodeId voter, Outbox out) {
-        out.refuses(voter, to -> to.word("it was already in a later round of the election"));
-    }
-
     void waitsForLeader(NodeId chosen, Outbox out) {
         out.waits(
                 peer.self(),

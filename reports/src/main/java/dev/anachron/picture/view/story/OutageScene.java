@@ -14,6 +14,7 @@ import dev.anachron.explain.Step;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -55,14 +56,14 @@ record OutageScene(
                         story,
                         new Interval(outage.fromNanos(), outage.atNanos()),
                         clients(outage, part(run, outage.shard())),
-                        episodes(outage.stretches(), run)))
+                        episodes(outage.stretches(), all, run)))
                 .or(() -> all.first(OutageClaim.Elections.class)
                         .map(some -> new OutageScene(
                                 part(run, some.shard()),
                                 story,
                                 new Interval(some.fromNanos(), some.atNanos()),
                                 Map.of(),
-                                episodes(some.stretches(), run))));
+                                episodes(some.stretches(), all, run))));
     }
 
     /** It has the clients that waited longest. */
@@ -79,13 +80,40 @@ record OutageScene(
                 run, List.of(), new Interval(0, Math.max(1, run.endNanos())), outages, List.of());
     }
 
-    private static List<Episode> episodes(List<OutageClaim.Stretch> stretches, Dossier run) {
+    private static List<Episode> episodes(
+            List<OutageClaim.Stretch> stretches, Claims story, Dossier run) {
         return stretches.stream()
                 .sorted(Comparator.comparingLong(one -> one.time().fromNanos()))
                 .map(one -> new Episode(
                         one.time(),
-                        one.claims(),
-                        new Narrator(run).paragraph(one.claims().subList(0, 1))))
+                        drawn(one.claims()),
+                        new Narrator(run)
+                                .paragraph(Stream.<Claim>concat(
+                                                one.claims().stream().limit(1),
+                                                story.all(OutageClaim.Candidacies.class)
+                                                        .filter(bids -> stretches.size() == 1))
+                                        .toList())))
+                .toList();
+    }
+
+    /** Without a timer on the critical path, no one waited for a lost message, so none is drawn. */
+    private static List<Claim> drawn(List<Claim> claims) {
+        boolean direct = claims.get(0) instanceof OutageClaim.TimeSpent spent
+                && spent.parts().stream()
+                        .noneMatch(part -> part.kind() == CriticalPaths.Kind.TIMER
+                                || part.kind() == CriticalPaths.Kind.OTHER);
+        return claims.stream()
+                .map(one -> direct && one instanceof RollCall call
+                        ? new RollCall(
+                                call.atNanos(),
+                                call.untilNanos(),
+                                call.caller(),
+                                call.what(),
+                                call.peers().stream()
+                                        .filter(peer -> peer.fate() != RollCall.Fate.LOST)
+                                        .toList(),
+                                false)
+                        : one)
                 .toList();
     }
 
