@@ -61,6 +61,11 @@ final class ClientsView {
                                 .forEach(part -> read.add(List.of(action.key(), part)));
                     }
                 }
+            } else if (operation.outcome() == Outcome.INFO
+                    && statements(operation).stream()
+                            .anyMatch(one -> one instanceof Statement.Write write
+                                    && Value.of(write.value()).equals(initially))) {
+                return false;
             }
         }
         return written.containsAll(read)

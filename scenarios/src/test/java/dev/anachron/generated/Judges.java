@@ -28,6 +28,7 @@ final class Judges {
             new NumbersJudge(),
             new AccountJudge(),
             new FlushJudge(),
+            new CausesJudge(),
             new StalenessJudge(),
             new AvailabilityJudge(),
             new ContradictionsJudge(),

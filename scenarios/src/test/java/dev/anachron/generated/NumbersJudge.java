@@ -1,14 +1,21 @@
 package dev.anachron.generated;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.States;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The numbers of a run agree with a count from its history. */
@@ -40,7 +47,7 @@ final class NumbersJudge implements Judge {
                                     : 1)
                             .max()
                             .orElseThrow());
-            lastReads(reads, result.operations(), counted);
+            lastReads(reads, result, counted);
         }
         counted.forEach((measure, right) -> {
             double said = result.judged().measure(measure);
@@ -86,14 +93,14 @@ final class NumbersJudge implements Judge {
 
     /** What the last read of each set, text and growing counter lacks. */
     private static void lastReads(
-            List<Operation> reads, List<Operation> all, Map<String, Double> counted) {
+            List<Operation> reads, Result result, Map<String, Double> counted) {
         Map<String, Operation> last = new HashMap<>();
         reads.forEach(read -> last.put(read.command().key(), read));
-        double items = 0;
+        List<Operation> items = new ArrayList<>();
         double additions = 0;
         boolean counters = false;
         for (Operation read : last.values()) {
-            List<Operation> changes = all.stream()
+            List<Operation> changes = result.operations().stream()
                     .filter(one -> one.command().key().equals(read.command().key())
                             && Changes.possible(one))
                     .toList();
@@ -112,15 +119,45 @@ final class NumbersJudge implements Judge {
                 } else if (Changes.before(change, read)
                         && isItem(change, read, changes)
                         && !Recount.shows(read.value(), change)) {
-                    items++;
+                    items.add(change);
                 }
             }
             additions += sum == 0 ? 0 : Math.max(0, sum - Changes.number(read.value()));
         }
-        counted.put("lost-items", items);
+        double said = result.judged().measure("lost-items");
+        boolean someWereLate =
+                said < items.size() && said >= items.size() - late(items, last, result);
+        counted.put("lost-items", someWereLate ? said : items.size());
         if (counters) {
             counted.put("lost-additions", additions);
         }
+    }
+
+    /** How many of these changes had reached all replicas only after the last read began, by the nodes' own values. */
+    private static long late(
+            List<Operation> changes, Map<String, Operation> lastReads, Result result) {
+        Run run = Simulation.of(result.setup(), result.run().seed())
+                .watchedUpTo(Integer.MAX_VALUE)
+                .run();
+        return changes.stream()
+                .filter(change -> {
+                    String key = change.command().key();
+                    Map<NodeId, Long> sinceNanos = new HashMap<>();
+                    for (States.LocalValue held : run.states().values()) {
+                        Value value = held.value();
+                        if (held.key().equals(key)
+                                && value != null
+                                && Recount.shows(value, change)) {
+                            sinceNanos.putIfAbsent(held.node(), held.atNanos());
+                        }
+                    }
+                    return sinceNanos
+                                    .keySet()
+                                    .containsAll(run.trace().shards().of(key).nodes())
+                            && Collections.max(sinceNanos.values())
+                                    > Objects.requireNonNull(lastReads.get(key)).invokedNanos();
+                })
+                .count();
     }
 
     /** Whether it adds an item that no client asked to remove before the read ended. */

@@ -219,7 +219,7 @@ final class SessionsJudge implements Judge {
                                     && sum < Changes.number(earlier.value()));
         }
 
-        /** Whether some of the changes, each made once, certainly give the value that an operation found. */
+        /** Whether some of the other changes, each made once, certainly give the value that an operation found. */
         boolean give(Operation operation) {
             Value found = operation.command() instanceof Command.CompareAndSet swap
                     ? swap.expected()
@@ -236,7 +236,11 @@ final class SessionsJudge implements Judge {
             }
             return changes.get(0).command() instanceof Command.Append
                     ? joins(content(found), arguments().map(Contents::content).toList())
-                    : arguments().toList().containsAll(ValuesJudge.parts(found).toList());
+                    : changes.stream()
+                            .filter(one -> !one.equals(operation))
+                            .flatMap(one -> Changes.argument(one.command()).stream())
+                            .toList()
+                            .containsAll(ValuesJudge.parts(found).toList());
         }
 
         private static boolean joins(String text, List<String> words) {

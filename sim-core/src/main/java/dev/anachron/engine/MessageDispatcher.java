@@ -147,8 +147,9 @@ final class MessageDispatcher implements Network.Carrier {
         }
     }
 
-    /** Records a message from a process to itself, which needs no network. */
+    /** Records a message from outside as one from the process to itself. No handler has caused it. */
     long sentToSelf(Message message) {
+        recorder.causedBy(TraceEvent.NO_INPUT);
         long id = recorder.sent(loop.nowNanos(), from, from, message);
         return id << SENDER_BITS | from.index;
     }

@@ -12,7 +12,6 @@ import dev.anachron.network.Topology;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceStore;
 
 import java.util.LinkedHashMap;
@@ -59,7 +58,6 @@ public final class SteppedRun {
 
     /** Gives a node a message without a network. It is lost if the node is down. */
     public void deliver(NodeId node, Message message) {
-        kernel.recorder().causedBy(TraceEvent.NO_INPUT);
         kernel.process(node).receiveLocally(message);
     }
 

@@ -62,10 +62,18 @@ final class ClientOutages {
         this.part = part;
         this.down = down;
         this.workload = part.load().client(client).workload();
+        // The time after the last call is no pause between requests.
+        Interval asking = new Interval(
+                        0,
+                        operations.stream()
+                                .mapToLong(Operation::invokedNanos)
+                                .max()
+                                .orElse(0))
+                .within(workload);
         long busyNanos = operations.stream()
-                .mapToLong(one -> workload.overlapNanos(one.invokedNanos(), one.returnedNanos()))
+                .mapToLong(one -> asking.overlapNanos(one.invokedNanos(), one.returnedNanos()))
                 .sum();
-        this.sampled = (workload.nanos() - busyNanos) / Math.max(1, operations.size())
+        this.sampled = (asking.nanos() - busyNanos) / Math.max(1, operations.size())
                 >= Deadline.nanos(part);
 
         if (operations.stream().noneMatch(one -> Deadline.isMissed(one, part))) {
@@ -180,6 +188,10 @@ final class ClientOutages {
             long sinceNanos = outages.isEmpty()
                     ? backNanos
                     : Math.max(backNanos, outages.get(outages.size() - 1).toNanos());
+            // A late answer on another connection does not shorten a request that gets none.
+            if (next.unanswered()) {
+                sinceNanos = Math.min(sinceNanos, next.time.fromNanos());
+            }
             outages.add(new Interval(sinceNanos, Math.max(sinceNanos, next.time.toNanos())));
         }
     }

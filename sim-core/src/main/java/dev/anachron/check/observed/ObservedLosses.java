@@ -13,6 +13,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,6 +88,7 @@ public final class ObservedLosses {
     private void findAtNodesInCharge(ObservedObject object) {
         // Of a node's reads only the last one matters, unless later writes can hide a loss.
         Set<List<Object>> tried = new LinkedHashSet<>();
+        List<Integer> deciding = new ArrayList<>();
         for (int i = object.reads().size() - 1; i >= 0; i--) {
             Operation read = object.reads().get(i).read();
             Operation first = object.reads().get(i).first();
@@ -96,11 +98,18 @@ public final class ObservedLosses {
             Object overwritten = object.type() instanceof Register ? first.id() : "";
             boolean calm = recovery().isCalm(read, SettlingTimes.OF_NODE_NANOS);
             if (tried.add(List.of(SettlingTimes.node(read), read.client(), overwritten, calm))) {
-                List<Operation> missing =
-                        missing(object, i, write -> recovery().mustShow(read, write));
-                if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
-                    add(missing, read);
-                }
+                deciding.add(i);
+            }
+        }
+        // The additions that an early sum lacks may explain a later sum, too.
+        if (object.type() instanceof Counter) {
+            Collections.reverse(deciding);
+        }
+        for (int i : deciding) {
+            Operation read = object.reads().get(i).read();
+            List<Operation> missing = missing(object, i, write -> recovery().mustShow(read, write));
+            if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
+                add(missing, read);
             }
         }
     }
