@@ -100,6 +100,12 @@ class StoryCasesTest {
             repaired-and-read       |   | when they should have agreed | nothing repaired
             no-further-request      |   | 1 ms on the network between c and n1 | no further request
             far-leader              |   | 20 ms on the network between c and n4, 20 ms on the network between n1 and n4 | because
+            routine-commit          |   | I know no leader | to store the entry
+            unread-wall-clock       |   | the lease of c1 had expired | By then the clock
+            unasked-pause           |   | for writing to disk | n3 was paused
+            never-offered           |   | ranked above | n1 kept
+            short-wait              |   | At 0.649 s, n2 waited | ms. n2 waited
+            successor-only-read     |   | c1's write arrived after c2 | both wrote
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -235,7 +235,10 @@ final class SessionsJudge implements Judge {
                 return sums.contains(Changes.number(found));
             }
             return changes.get(0).command() instanceof Command.Append
-                    ? joins(content(found), arguments().map(Contents::content).toList())
+                    ? found instanceof Value.Text
+                            && joins(
+                                    content(found),
+                                    arguments().map(Contents::content).toList())
                     : changes.stream()
                             .filter(one -> !one.equals(operation))
                             .flatMap(one -> Changes.argument(one.command()).stream())

@@ -195,7 +195,10 @@ final class Kernel implements FaultCounters {
                 loop.nowNanos(),
                 storms.storm(),
                 steps == null ? CheckedSteps.NONE : steps.result(),
-                load.counts());
+                load.counts(),
+                setup.cluster().nodes().stream()
+                        .filter(node -> process(node).clock.wallWasRead)
+                        .toList());
         Trace ended = run.trace().with(aftermath);
         return run.with(
                 causes == null

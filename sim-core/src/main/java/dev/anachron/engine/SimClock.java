@@ -34,6 +34,8 @@ final class SimClock implements LocalClock {
 
     private record Pace(int by, long driftPpb) {}
 
+    boolean wallWasRead;
+
     SimClock(ClockError own, EventLoop loop, FaultCounters charges) {
         this.charges = charges;
         this.loop = loop;
@@ -52,12 +54,13 @@ final class SimClock implements LocalClock {
 
     @Override
     public long wallNanos() {
+        wallWasRead = true;
         return read(wall);
     }
 
     @Override
     public Interval interval() {
-        long shown = read(wall);
+        long shown = wallNanos();
         Interval interval = around(shown);
         long now = loop.nowNanos();
         if (setBy != FaultCounters.NOBODY

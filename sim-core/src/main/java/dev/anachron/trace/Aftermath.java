@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param storm the storm in which the run ended; null for none
  * @param steps of all shards together
  * @param load of all shards together
+ * @param wallClockReaders the nodes that ever read their wall clock
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -38,7 +39,8 @@ public record Aftermath(
         long endNanos,
         @Nullable Storm storm,
         CheckedSteps steps,
-        LoadCounts load) {
+        LoadCounts load,
+        List<NodeId> wallClockReaders) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -59,7 +61,8 @@ public record Aftermath(
                 0,
                 null,
                 CheckedSteps.NONE,
-                LoadCounts.NONE);
+                LoadCounts.NONE,
+                List.of());
     }
 
     /** The part that concerns these nodes. */
@@ -76,6 +79,7 @@ public record Aftermath(
                 endNanos,
                 storm,
                 steps,
-                load);
+                load,
+                wallClockReaders);
     }
 }

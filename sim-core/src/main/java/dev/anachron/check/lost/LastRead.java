@@ -50,15 +50,10 @@ public record LastRead(Operation read, List<Operation> changes, List<Operation> 
                 overwrites.add(one);
             }
         }
-        // An insertion into a counter replaces its sum, so such an object is neither a counter nor
-        // a set.
-        if (changes.stream()
-                        .map(one -> one.command() instanceof Command.Remove
-                                ? Command.Insert.class
-                                : one.command().getClass())
-                        .distinct()
-                        .count()
-                > 1) {
+        if (isMixed(changes)) {
+            changes.removeIf(one -> one.outcome() == Outcome.FAIL);
+        }
+        if (isMixed(changes)) {
             changes.clear();
             overwrites.clear();
         }
@@ -67,6 +62,17 @@ public record LastRead(Operation read, List<Operation> changes, List<Operation> 
                         read,
                         changes,
                         overwrites.stream().filter(one -> !read.precedes(one)).toList()));
+    }
+
+    /** An insertion into a counter replaces its sum, so such an object is neither a counter nor a set. */
+    private static boolean isMixed(List<Operation> changes) {
+        return changes.stream()
+                        .map(one -> one.command() instanceof Command.Remove
+                                ? Command.Insert.class
+                                : one.command().getClass())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private static boolean isPartial(Command command) {

@@ -91,7 +91,10 @@ public final class LockStory {
         boolean both = next != null
                 && since(next, history)
                         .anyMatch(one -> one.command() instanceof Command.Write other
-                                && other.token() == next.token());
+                                && other.token() == next.token()
+                                && (update != null
+                                        || one.invokedNanos()
+                                                <= story.latestNanos(late.atNanos())));
         return story.end(
                 own.given().atNanos(),
                 late.atNanos(),

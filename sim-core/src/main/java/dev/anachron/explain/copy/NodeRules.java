@@ -7,6 +7,7 @@ import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.ClockChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Optional;
@@ -65,8 +66,11 @@ public record NodeRules(StoryBuilder story) {
 
     /** A lease or a bound on staleness is only as good as the clock that measures it. */
     public void tellClock(NodeId node, long atNanos) {
-        long errorNanos = Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
-        if (errorNanos != 0) {
+        ClockChanged clock = Stamps.clock(node, atNanos, story.trace());
+        long errorNanos = clock.wall().errorAt(atNanos);
+        boolean noticed = clock.monotonic().driftPpb() != 0
+                || story.trace().aftermath().wallClockReaders().contains(node);
+        if (errorNanos != 0 && noticed) {
             story.add(new Copy.ClockError(atNanos, node, errorNanos));
         }
     }

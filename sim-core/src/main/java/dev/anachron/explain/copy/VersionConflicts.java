@@ -11,12 +11,15 @@ import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Tells which write won against a change, and how both got their numbers. */
 public record VersionConflicts(StoryBuilder story, Change change) {
@@ -58,8 +61,27 @@ public record VersionConflicts(StoryBuilder story, Change change) {
                 then.states.values().stream()
                         .filter(state -> state.versions(versions.key()).contains(won.version()))
                         .map(ReplicaState::node)
+                        .filter(reached(made, atNanos)::contains)
                         .toList()));
         return winner.isPresent();
+    }
+
+    /** The node that made a version, and those that have handled a message of that step. */
+    private List<NodeId> reached(Noted made, long untilNanos) {
+        List<Long> ids = story.trace()
+                .of(Sent.class)
+                .takeWhile(one -> one.atNanos() <= untilNanos)
+                .filter(one -> one.cause() == made.cause())
+                .map(Sent::id)
+                .toList();
+        return Stream.concat(
+                        Stream.of(made.node()),
+                        story.trace()
+                                .of(Delivered.class)
+                                .takeWhile(one -> one.atNanos() <= untilNanos)
+                                .filter(one -> ids.contains(one.id()))
+                                .map(Delivered::to))
+                .toList();
     }
 
     /**

@@ -61,7 +61,10 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         }
         List<Peer> peers =
                 told.all(RollCall.class).flatMap(call -> call.peers().stream()).toList();
-        stopped(story, Tally.union(story.nodes(), List.of(client)), time)
+        // A stopped node that was not asked has no part in a measured delay.
+        boolean delayed =
+                peers.stream().anyMatch(peer -> peer.delay() != null && peer.isObstacle());
+        stopped(story, Tally.union(delayed ? List.of() : story.nodes(), List.of(client)), time)
                 .filter(some -> !peers.stream()
                         .filter(peer -> peer.fate() == Fate.DOWN || peer.fate() == Fate.PAUSED)
                         .map(Peer::node)
@@ -130,7 +133,14 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                         && (peer.fate() != Fate.SILENT || waits.isEmpty()))) {
             claims.add(asked);
         }
-        claims.addAll(waits);
+        // Beside the client's own obstacle, a short wait in which nothing went wrong is routine.
+        boolean hindered = claims.contains(asked) && asked.hasObstacle();
+        waits.stream()
+                .filter(call -> !hindered
+                        || call.hasObstacle()
+                        || call.peers().isEmpty()
+                        || 2 * (call.untilNanos() - call.atNanos()) >= own.nanos())
+                .forEach(claims::add);
         if (operation.outcome() == Outcome.INFO && operation.returnedNanos() <= time.toNanos()) {
             claims.add(new Copy.GaveUp(operation.returnedNanos(), operation));
         }

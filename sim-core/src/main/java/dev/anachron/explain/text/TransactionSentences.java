@@ -220,8 +220,8 @@ final class TransactionSentences {
                             : "with an earlier timestamp than " + writer + "'s commit");
         }
         String meanwhile = missed.write().entry().isBefore(missed.read().entry())
-                ? ", so " + reader + " did not wait for " + writer + " to commit its write of "
-                        + key
+                ? ", so " + reader + "'s read did not wait for " + writer
+                        + " to commit its write of " + key
                 : ", so " + writer + " could write " + key + " before " + reader + " ended";
         return switch (((Executed) missed.read().step()).guard()) {
             case SHORT_LOCK -> reader + " released its read lock right after the read" + meanwhile;

@@ -111,7 +111,8 @@ class LatencyAndStalenessTest {
                         run.simulatedNanos(),
                         null,
                         CheckedSteps.NONE,
-                        load));
+                        load,
+                        List.of()));
         return new Judged(
                 new Scenario.Variant(name, "", List.of(), setup, List.of()),
                 new Run(
