@@ -106,6 +106,11 @@ class StoryCasesTest {
             never-offered           |   | ranked above | n1 kept
             short-wait              |   | At 0.649 s, n2 waited | ms. n2 waited
             successor-only-read     |   | c1's write arrived after c2 | both wrote
+            replaced-before-crash   |   | n2 replaced c2's add likes=1 | its disk
+            paused-primary          |   | n2 and n3 were paused | because
+            crash-in-stretches      |   | a asked n1: n1 was down | on the network
+            wait-after-answer       |   | the Propose to n2 was lost | the Forward to n3
+            harmless-heartbeat      |   | the request to n2 was lost | n2 sent messages
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -65,7 +65,8 @@ public final class Copies implements ClusterTimeline.Observer {
         Noted made();
     }
 
-    private final Set<NodeId> starting = new TreeSet<>();
+    /** The nodes that are reading their disks, and whether they had the change before. */
+    private final Map<NodeId, Boolean> starting = new TreeMap<>();
 
     /** Reads the trace up to a moment. */
     public Copies(Change change, Dossier part, long untilNanos) {
@@ -84,7 +85,7 @@ public final class Copies implements ClusterTimeline.Observer {
     @Override
     public void noted(Noted noted, ReplicaState state, boolean starts) {
         NodeId node = noted.node();
-        if (starts && starting.add(node)) {
+        if (starts && starting.putIfAbsent(node, holders.contains(node)) == null) {
             presence.restart(node);
         }
         presence.take(noted, state, holders.contains(node));
@@ -110,10 +111,11 @@ public final class Copies implements ClusterTimeline.Observer {
 
     @Override
     public void recovered(ProcessChanged restart, ReplicaState state) {
-        if (!starting.remove(restart.node())) {
+        Boolean had = starting.remove(restart.node());
+        if (had == null) {
             presence.restart(restart.node());
         }
-        if (!presence.has(state) && holders.remove(restart.node())) {
+        if (!presence.has(state) && holders.remove(restart.node()) && (had == null || had)) {
             losses.put(
                     restart,
                     new Copy.Gone(

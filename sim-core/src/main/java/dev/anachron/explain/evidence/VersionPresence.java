@@ -88,6 +88,12 @@ public final class VersionPresence implements Copies.Presence {
         } else if (noted.fact() instanceof Fact.Stored stored
                 && state.versions(key()).contains(stored.version())) {
             Version version = stored.version();
+            // A starting node goes through the versions on its disk, and keeps only the last.
+            if (noted.cause() == TraceEvent.NO_INPUT) {
+                older.keySet()
+                        .removeIf(one -> one.node().equals(noted.node())
+                                && one.atNanos() == noted.atNanos());
+            }
             if (had && merges() && noted.cause() != TraceEvent.NO_INPUT) {
                 merged.computeIfAbsent(noted.node(), unused -> new TreeSet<>()).add(version);
             } else if (!merges()

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 /** The story of an answer that came late or never. It tells the longest stretches in which nothing changed. */
 public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
     private static final int STRETCHES_AT_MOST = 3;
+    private static final int EXAMINED_AT_MOST = 8;
 
     /** A story ends when its stretches cover this share of the outage. */
     private static final double COVERED = 0.8;
@@ -80,7 +81,7 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         answered.isEmpty()));
     }
 
-    /** The longest first; one that says the same as another is left out. */
+    /** Of those that say the same, the longest represents all. What lasted longest in total comes first. */
     public List<Stretch> stretches() {
         ClusterTimeline timeline = story.timeline();
         long[] cuts = Stream.of(timeline.faults(), timeline.stops(), timeline.leaderships())
@@ -95,18 +96,25 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         i == 0 ? time.fromNanos() : cuts[i - 1],
                         i == cuts.length ? time.toNanos() : cuts[i]))
                 .sorted(Comparator.comparingLong(one -> -one.nanos()))
-                .limit(STRETCHES_AT_MOST)
+                .limit(EXAMINED_AT_MOST)
                 .toList();
-        Map<List<Object>, Stretch> told = new LinkedHashMap<>();
+        Map<List<Object>, List<Stretch>> told = new LinkedHashMap<>();
         long toldNanos = 0;
         for (int i = 0; i < longest.size() && toldNanos < COVERED * time.nanos(); i++) {
             Stretch stretch = new StretchStory(story, client, longest.get(i)).tell();
             toldNanos += stretch.time().nanos();
             stretch.claims().stream()
                     .findFirst()
-                    .ifPresent(first -> told.putIfAbsent(gist(first), stretch));
+                    .ifPresent(
+                            first -> told.computeIfAbsent(gist(first), unused -> new ArrayList<>())
+                                    .add(stretch));
         }
-        return List.copyOf(told.values());
+        return told.values().stream()
+                .sorted(Comparator.comparingLong(alike ->
+                        -alike.stream().mapToLong(one -> one.time().nanos()).sum()))
+                .limit(STRETCHES_AT_MOST)
+                .map(alike -> alike.get(0))
+                .toList();
     }
 
     /** What a claim says, without parties and times. */

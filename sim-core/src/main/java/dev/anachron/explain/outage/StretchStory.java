@@ -54,17 +54,19 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                 .map(RoleSpan::node)
                 .toList();
         Claims told = new Claims(claims);
-        if ((leaders.isEmpty() || told.all(RollCall.class).noneMatch(RollCall::tooFew))
+        if ((leaders.isEmpty()
+                        || told.all(RollCall.class)
+                                .noneMatch(call -> call.tooFew() || lostOwn(call)))
                 && told.all(OutageClaim.TimeSpent.class)
                         .allMatch(spent -> spent.parts().get(0).kind() == Kind.TIMER)) {
             claims.addAll(ofCluster(leaders));
         }
         List<Peer> peers =
                 told.all(RollCall.class).flatMap(call -> call.peers().stream()).toList();
-        // A stopped node that was not asked has no part in a measured delay.
-        boolean delayed =
-                peers.stream().anyMatch(peer -> peer.delay() != null && peer.isObstacle());
-        stopped(story, Tally.union(delayed ? List.of() : story.nodes(), List.of(client)), time)
+        // A stopped follower has no part in a delay inside another node.
+        boolean delayed = peers.stream()
+                .anyMatch(peer -> peer.delay() != null && peer.delay().kind() != Kind.NETWORK);
+        stopped(story, Tally.union(delayed ? leaders : story.nodes(), List.of(client)), time)
                 .filter(some -> !peers.stream()
                         .filter(peer -> peer.fate() == Fate.DOWN || peer.fate() == Fate.PAUSED)
                         .map(Peer::node)
@@ -89,6 +91,30 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                         (Claim one) -> !(one instanceof RollCall call && call.tooFew()))
                 .thenComparing(StretchStory::isRoutine));
         return new Stretch(time, List.copyOf(claims));
+    }
+
+    /** Whether the client was cut off from every node, so that messages between the nodes do not matter. */
+    private boolean lostOwn(RollCall call) {
+        return call.caller().equals(client)
+                && call.peers().stream()
+                        .allMatch(peer ->
+                                peer.fate() == Fate.LOST || peer.fate() == Fate.ANSWER_LOST);
+    }
+
+    /** When the answer left that ended an operation. A later wait cannot have delayed it. */
+    private long answeredNanos(Operation operation) {
+        return story.trace()
+                .of(Delivered.class)
+                .takeWhile(got -> operation.ok() && got.atNanos() <= operation.returnedNanos())
+                .filter(got ->
+                        got.atNanos() == operation.returnedNanos() && got.to().equals(client))
+                .findFirst()
+                .flatMap(got -> story.trace()
+                        .of(Sent.class)
+                        .filter(sent -> sent.id() == got.id())
+                        .findFirst())
+                .map(Sent::atNanos)
+                .orElse(operation.returnedNanos());
     }
 
     /** Whether a claim says only that the wait went on. */
@@ -119,11 +145,13 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         Reasons.between(story.trace(), operation.invokedNanos(), own.toNanos()).stream()
                 .filter(one -> one.kind() == Reason.Kind.WAITS && one.party().equals(client))
                 .forEach(one -> waiting.add(one.node()));
+        long answeredNanos = answeredNanos(operation);
         List<RollCall> waits = new NodeWaits(story)
                 .longest(
                         operation.invokedNanos(),
                         own,
                         one -> !done.contains(one.node())
+                                && one.atNanos() <= answeredNanos
                                 && (one.party().equals(client)
                                         || (waiting.contains(one.party())
                                                 && !one.party().equals(one.node()))));
