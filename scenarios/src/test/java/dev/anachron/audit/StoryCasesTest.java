@@ -111,6 +111,8 @@ class StoryCasesTest {
             crash-in-stretches      |   | a asked n1: n1 was down | on the network
             wait-after-answer       |   | the Propose to n2 was lost | the Forward to n3
             harmless-heartbeat      |   | the request to n2 was lost | n2 sent messages
+            paused-afterwards       |   | on the network | were paused
+            needless-message        |   | the greater timestamp wins | from n2 to n3 was still on its way
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -206,8 +206,10 @@ public final class ShortAnswer {
                 ? all.stretches()
                 : end instanceof OutageClaim.Outage outage ? outage.stretches() : List.of();
         List<Claim> own = stretches.isEmpty() ? List.of() : stretches.get(0).claims();
-        if (own.isEmpty() || end instanceof OutageClaim.Elections) {
+        if (end instanceof OutageClaim.Elections) {
             return own;
+        } else if (own.isEmpty()) {
+            return steps.all(OutageClaim.TimeSpent.class).map(Claim.class::cast).toList();
         } else if (own.get(0) instanceof RollCall call && call.tooFew()) {
             return List.of(call);
         }

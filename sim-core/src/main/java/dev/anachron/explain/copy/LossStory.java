@@ -68,9 +68,14 @@ public final class LossStory {
             paths.tellOlder(told.returnedNanos(), (node, version) -> true);
             long lostNanos =
                     election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
-            paths.tellMessages(
-                    lacking.stream().filter(node -> !copies.got(node)).toList(),
-                    Math.max(lostNanos, told.returnedNanos()));
+            // No message could have saved a write that lost to an earlier one.
+            if (story.told()
+                    .all(Copy.Outnumbered.class)
+                    .noneMatch(one -> one.winner().atNanos() <= one.loser().atNanos())) {
+                paths.tellMessages(
+                        lacking.stream().filter(node -> !copies.got(node)).toList(),
+                        Math.max(lostNanos, told.returnedNanos()));
+            }
             paths.tellRuleOfWriter();
         }
         if (!lost && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {

@@ -43,12 +43,12 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
 
     Stretch tell() {
         List<Claim> claims = new ArrayList<>();
-        story.part.history().operations().stream()
+        Optional<Operation> longest = story.part.history().operations().stream()
                 .filter(one -> one.client().equals(client)
                         && time.overlapNanos(one.invokedNanos(), one.returnedNanos()) > 0)
                 .max(Comparator.comparingLong(
-                        one -> time.overlapNanos(one.invokedNanos(), one.returnedNanos())))
-                .ifPresent(one -> claims.addAll(ofOperation(one)));
+                        one -> time.overlapNanos(one.invokedNanos(), one.returnedNanos())));
+        longest.ifPresent(one -> claims.addAll(ofOperation(one)));
         List<NodeId> leaders = story.timeline().leaderships().stream()
                 .filter(led -> led.contains(time.fromNanos()))
                 .map(RoleSpan::node)
@@ -67,6 +67,7 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         boolean delayed = peers.stream()
                 .anyMatch(peer -> peer.delay() != null && peer.delay().kind() != Kind.NETWORK);
         stopped(story, Tally.union(delayed ? leaders : story.nodes(), List.of(client)), time)
+                .filter(some -> longest.filter(this::neverWaited).isEmpty())
                 .filter(some -> !peers.stream()
                         .filter(peer -> peer.fate() == Fate.DOWN || peer.fate() == Fate.PAUSED)
                         .map(Peer::node)
@@ -91,6 +92,16 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                         (Claim one) -> !(one instanceof RollCall call && call.tooFew()))
                 .thenComparing(StretchStory::isRoutine));
         return new Stretch(time, List.copyOf(claims));
+    }
+
+    /** A stopped node shows on a critical path as a pause, or as the timer of a retry. */
+    private boolean neverWaited(Operation operation) {
+        return operation.ok()
+                && operation.invokedNanos() <= time.fromNanos()
+                && OutageStory.timeSpent(operation, story.part).orElse(null)
+                        instanceof OutageClaim.TimeSpent spent
+                && spent.parts().stream()
+                        .noneMatch(part -> part.kind() == Kind.TIMER || part.kind() == Kind.PAUSE);
     }
 
     /** Whether the client was cut off from every node, so that messages between the nodes do not matter. */
