@@ -113,6 +113,10 @@ class StoryCasesTest {
             harmless-heartbeat      |   | the request to n2 was lost | n2 sent messages
             paused-afterwards       |   | on the network | were paused
             needless-message        |   | the greater timestamp wins | from n2 to n3 was still on its way
+            unasked-node            |   | c1 asked n1: n1 was down | n2 was paused
+            refused-follower        |   | its own log was more up to date | already in a later term
+            other-time-out          |   | 2.058 s n1 lowered | 1.637 s n1 lowered
+            falling-sum             |   | So c2 read likes = 12 after it had read 13 | 1.902 s So c2 got an old answer
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

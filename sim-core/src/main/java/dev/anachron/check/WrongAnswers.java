@@ -54,6 +54,9 @@ public final class WrongAnswers {
                         || before.client().equals(before.servedBy()))
                 && !before.value().equals(answer.value());
         boolean wentBack = before != null && !before.value().equals(answer.value());
+        boolean sumFell = before != null
+                && Operations.sum(answer) < Operations.sum(before)
+                && missed.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
         Optional<Operation> named = earlier.stream()
                 .filter(one -> !one.isRead()
                         && !one.version().equals(Version.NONE)
@@ -63,7 +66,10 @@ public final class WrongAnswers {
         if (named.isEmpty()
                 && before != null
                 && wentBack
-                && (older || dropped != null || (missed.isEmpty() && observed.isEmpty()))) {
+                && (older
+                        || sumFell
+                        || dropped != null
+                        || (missed.isEmpty() && observed.isEmpty()))) {
             return new WrongAnswer(
                     answer,
                     shownBy(before, dropped, history, order),

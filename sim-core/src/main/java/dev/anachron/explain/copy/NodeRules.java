@@ -3,15 +3,19 @@ package dev.anachron.explain.copy;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Tells by which rules and clocks nodes acted. */
 public record NodeRules(StoryBuilder story) {
@@ -54,12 +58,18 @@ public record NodeRules(StoryBuilder story) {
                 .reduce((one, later) -> later);
     }
 
-    /** A node that stops waiting for others says so. */
+    /** A node that stops waiting for others says so, in one of the steps that led to its answer. */
     void tellLoweredGuarantee(Operation operation) {
+        List<Integer> causes = Stream.ofNullable(
+                        Exchange.of(operation, story.trace()).completed())
+                .flatMap(end -> story.inputsBefore(end).stream())
+                .map(Input::number)
+                .toList();
         Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
                 .filter(reason -> reason.kind() == Reason.Kind.REFUSES
                         && reason.node().equals(operation.servedBy())
                         && reason.party().equals(reason.node()))
+                .filter(reason -> causes.contains(reason.cause()))
                 .findFirst()
                 .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
     }

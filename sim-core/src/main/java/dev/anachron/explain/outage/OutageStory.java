@@ -15,14 +15,17 @@ import dev.anachron.explain.coordination.SessionSteps;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
 
 import java.util.ArrayList;
@@ -183,6 +186,34 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 .forEach(one -> story.add(new Copy.GaveUp(one.returnedNanos(), one)));
     }
 
+    /** The inputs that nodes sent as candidates. A refusal of any other message is no vote. */
+    private Set<Integer> candidatesRequests() {
+        Set<NodeId> candidates = new LinkedHashSet<>();
+        Set<Long> underWay = new LinkedHashSet<>();
+        Set<Integer> inputs = new LinkedHashSet<>();
+        // A proposer may give up in the very step in which it asks.
+        Noted bid = null;
+        for (TraceEvent event : story.trace().events()) {
+            if (event.atNanos() > time.toNanos()) {
+                break;
+            } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
+                if (role.stands()) {
+                    candidates.add(noted.node());
+                    bid = noted;
+                } else {
+                    candidates.remove(noted.node());
+                }
+            } else if (event instanceof Sent sent
+                    && (candidates.contains(sent.from())
+                            || (bid != null && bid.cause() == sent.cause()))) {
+                underWay.add(sent.id());
+            } else if (event instanceof Delivered got && underWay.remove(got.id())) {
+                inputs.add(got.number());
+            }
+        }
+        return inputs;
+    }
+
     private void tellElections() {
         List<RoleSpan> bids = story.timeline().roles().stream()
                 .filter(one -> one.role().stands() && time.contains(one.fromNanos()))
@@ -201,13 +232,11 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
         if (begun.stream().map(RoleSpan::epoch).distinct().count() > 2) {
             story.add(new OutageClaim.Candidacies(
                     begun.get(0).fromNanos(), time.toNanos(), nodes, begun.size()));
+            Set<Integer> requests = candidatesRequests();
             Reasons refusals = new Reasons();
             Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
                     .filter(one -> nodes.contains(one.party()) && !one.party().equals(one.node()))
-                    // What a leader is refused is no vote.
-                    .filter(one -> story.timeline().leaderships().stream()
-                            .noneMatch(led ->
-                                    led.node().equals(one.party()) && led.contains(one.atNanos())))
+                    .filter(one -> requests.contains(one.cause()))
                     .forEach(one -> refusals.add(one, ""));
             refusals.refusals().stream()
                     .limit(1)

@@ -66,7 +66,10 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         // A stopped follower has no part in a delay inside another node.
         boolean delayed = peers.stream()
                 .anyMatch(peer -> peer.delay() != null && peer.delay().kind() != Kind.NETWORK);
-        stopped(story, Tally.union(delayed ? leaders : story.nodes(), List.of(client)), time)
+        List<NodeId> concerned = told.all(RollCall.class).anyMatch(this::reachedNoNode)
+                ? List.of()
+                : delayed ? leaders : story.nodes();
+        stopped(story, Tally.union(concerned, List.of(client)), time)
                 .filter(some -> longest.filter(this::neverWaited).isEmpty())
                 .filter(some -> !peers.stream()
                         .filter(peer -> peer.fate() == Fate.DOWN || peer.fate() == Fate.PAUSED)
@@ -102,6 +105,14 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                         instanceof OutageClaim.TimeSpent spent
                 && spent.parts().stream()
                         .noneMatch(part -> part.kind() == Kind.TIMER || part.kind() == Kind.PAUSE);
+    }
+
+    /** Whether no node took up a request of the client, so that the other nodes had no part in its wait. */
+    private boolean reachedNoNode(RollCall call) {
+        return call.caller().equals(client)
+                && call.peers().stream()
+                        .map(Peer::fate)
+                        .allMatch(List.of(Fate.DOWN, Fate.PAUSED, Fate.LOST)::contains);
     }
 
     /** Whether the client was cut off from every node, so that messages between the nodes do not matter. */

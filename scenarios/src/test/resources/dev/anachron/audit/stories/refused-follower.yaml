@@ -1,0 +1,7 @@
+seed: 219801
+duration: 4s
+about: unavailable-for
+cluster: {protocol: raft, nodes: 3, settings: {}}
+network: {latency: {uniform: 1ms..5ms}}
+clients: [{name: c1, workload: {register: {keys: 2}}, rate: 15/s}, {name: c2, workload: {register: {keys: 2}}, rate: 15/s}, {name: c3, workload: {register: {keys: 2}}, rate: 15/s}]
+nemesis: {from: 700ms, havoc: 2200ms, kinds: [partition, crash, pause, loss, delay, clock, power-cut], every: 250ms, lasts: 300ms..1s, at-once: 3, survivors: one}
