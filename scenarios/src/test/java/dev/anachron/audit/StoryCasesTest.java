@@ -117,6 +117,8 @@ class StoryCasesTest {
             refused-follower        |   | its own log was more up to date | already in a later term
             other-time-out          |   | 2.058 s n1 lowered | 1.637 s n1 lowered
             falling-sum             |   | So c2 read likes = 12 after it had read 13 | 1.902 s So c2 got an old answer
+            earlier-heartbeat       |   | the answer of n1 was lost | n1 sent messages
+            election-after-answer   |   | c1 was paused | stood for election
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -12,6 +12,7 @@ import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.coordination.SessionSteps;
+import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -66,7 +67,8 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 .sorted(Comparator.comparing(one -> one instanceof RollCall))
                 .forEach(story::add));
         slow.flatMap(one -> timeSpent(one, story.part)).ifPresent(story::add);
-        tellElections();
+        tellElections(slow.map(one -> Exchange.of(one, story.trace()).answeredNanos())
+                .orElse(time.toNanos()));
         tellGivingUp();
         SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
                 .forEach(story::add);
@@ -214,10 +216,14 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
         return inputs;
     }
 
-    private void tellElections() {
+    /** An election that began after the answer had left did not delay it. */
+    private void tellElections(long answeredNanos) {
         List<RoleSpan> bids = story.timeline().roles().stream()
                 .filter(one -> one.role().stands() && time.contains(one.fromNanos()))
                 .toList();
+        if (!bids.isEmpty() && bids.get(0).fromNanos() > answeredNanos) {
+            return;
+        }
         // A pre-vote, or a search for a leader, begins no epoch.
         Set<List<Object>> known = new LinkedHashSet<>();
         List<RoleSpan> begun = story.timeline().roles().stream()

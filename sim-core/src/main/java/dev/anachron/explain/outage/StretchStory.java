@@ -110,9 +110,11 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
     /** Whether no node took up a request of the client, so that the other nodes had no part in its wait. */
     private boolean reachedNoNode(RollCall call) {
         return call.caller().equals(client)
-                && call.peers().stream()
-                        .map(Peer::fate)
-                        .allMatch(List.of(Fate.DOWN, Fate.PAUSED, Fate.LOST)::contains);
+                && call.peers().stream().noneMatch(StretchStory::wasReached);
+    }
+
+    private static boolean wasReached(Peer peer) {
+        return !List.of(Fate.DOWN, Fate.PAUSED, Fate.LOST).contains(peer.fate());
     }
 
     /** Whether the client was cut off from every node, so that messages between the nodes do not matter. */
@@ -219,20 +221,37 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                                         && one.role().kind() != RoleKind.PROPOSER))) {
             claims.add(leaderless());
         }
+        List<NodeId> needed = leaders.size() == 1 ? needed(leaders.get(0)) : story.nodes();
         leaders.stream()
                 .filter(leader -> leaders.size() == 1)
                 .map(leader -> RollCalls.ofLeader(story, leader, time, story.nodes()))
-                .filter(call -> call.peers().stream().anyMatch(peer -> peer.fault() != null))
+                .filter(call -> call.peers().stream()
+                        .anyMatch(peer -> peer.fault() != null && needed.contains(peer.node())))
                 .forEach(claims::add);
         if (leaders.isEmpty() || claims.isEmpty()) {
             claims.addAll(new NodeWaits(story)
                     .longest(
                             time.fromNanos(),
                             time,
-                            one -> one.party().equals(one.node())
-                                    && story.nodes().contains(one.node())));
+                            one -> one.party().equals(one.node()) && needed.contains(one.node())));
         }
         return claims;
+    }
+
+    /** The nodes whose troubles can have kept the client waiting. A leader that cannot answer depends on all. */
+    private List<NodeId> needed(NodeId leader) {
+        List<Peer> asked = asked(time).peers();
+        if (asked.stream()
+                .anyMatch(peer -> peer.node().equals(leader)
+                        && (peer.fate() == Fate.ANSWERED || peer.fate() == Fate.ANSWER_LOST))) {
+            return asked.stream()
+                    .filter(peer -> peer.fate() == Fate.SILENT)
+                    .map(Peer::node)
+                    .toList();
+        }
+        List<NodeId> reached =
+                asked.stream().filter(StretchStory::wasReached).map(Peer::node).toList();
+        return asked.isEmpty() || reached.contains(leader) ? story.nodes() : reached;
     }
 
     /** The whole time between two leaders, of which the stretch may be a part. */
