@@ -119,6 +119,9 @@ class StoryCasesTest {
             falling-sum             |   | So c2 read likes = 12 after it had read 13 | 1.902 s So c2 got an old answer
             earlier-heartbeat       |   | the answer of n1 was lost | n1 sent messages
             election-after-answer   |   | c1 was paused | stood for election
+            slow-answer             |   | no answer had come from n1 | n1 sent messages
+            other-put               |   | neither had write y=1103 | 1.351 s One Put
+            get-beside-put          |   | each answered by a node | One Get message
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -47,6 +48,7 @@ record ChangeMessages(
         Reasons refusals = new Reasons();
         Set<NodeId> addressed = new TreeSet<>();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
+        boolean outnumbered = story.told().has(Copy.Outnumbered.class);
         // Where a sender names an entry again, each later message could have made up for its loss.
         Set<List<Object>> sendingLog = new LinkedHashSet<>();
         Set<Integer> gaining = copies.gains.values().stream()
@@ -86,7 +88,7 @@ record ChangeMessages(
                 boolean carries = gaining.contains(sent.cause())
                         || names(sent)
                         || sendingLog.contains(link)
-                        || (wanted && namesLater(sent));
+                        || (wanted && !outnumbered && namesLater(sent));
                 if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
                     follow(sent, addressed, carriers);
                 }
@@ -117,12 +119,23 @@ record ChangeMessages(
         boolean brings = (names(sent)
                         && (command == null
                                 || DescriptionSearch.saysKey(sent.message(), command.key())))
-                || (made != null && made.cause() == sent.cause());
+                || (made != null && made.cause() == sent.cause() && !isBesideCarrier(sent));
         if (brings && addressed.add(sent.to())) {
             carriers.follow(sent);
         } else {
             carriers.followIfDisturbed(sent);
         }
+    }
+
+    /** Whether the change went to the same node in another message of the same step. */
+    private boolean isBesideCarrier(Sent sent) {
+        return !names(sent)
+                && story.trace()
+                        .of(Sent.class)
+                        .takeWhile(one -> one.atNanos() <= sent.atNanos())
+                        .anyMatch(one -> one.cause() == sent.cause()
+                                && one.to().equals(sent.to())
+                                && names(one));
     }
 
     /** Tells of the fault that kept the news of a commit from a node which had the entry. */

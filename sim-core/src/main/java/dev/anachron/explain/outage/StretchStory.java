@@ -59,7 +59,13 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                                 .noneMatch(call -> call.tooFew() || lostOwn(call)))
                 && told.all(OutageClaim.TimeSpent.class)
                         .allMatch(spent -> spent.parts().get(0).kind() == Kind.TIMER)) {
-            claims.addAll(ofCluster(leaders));
+            claims.addAll(ofCluster(
+                    leaders,
+                    told.all(RollCall.class)
+                            .filter(call -> call.caller().equals(client))
+                            .findFirst()
+                            .orElseGet(() -> asked(time))
+                            .peers()));
         }
         List<Peer> peers =
                 told.all(RollCall.class).flatMap(call -> call.peers().stream()).toList();
@@ -111,6 +117,13 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
     private boolean reachedNoNode(RollCall call) {
         return call.caller().equals(client)
                 && call.peers().stream().noneMatch(StretchStory::wasReached);
+    }
+
+    /** Whether a node did its part, although the way between it and the client may have failed. */
+    private boolean hasAnswered(Peer peer) {
+        return peer.fate() == Fate.ANSWERED
+                || peer.fate() == Fate.ANSWER_LOST
+                || (peer.delay() != null && peer.delay().parties().contains(client));
     }
 
     private static boolean wasReached(Peer peer) {
@@ -212,7 +225,7 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
     }
 
     /** What nodes waited for on their own account, and whom the leaders could not reach. */
-    private List<Claim> ofCluster(List<NodeId> leaders) {
+    private List<Claim> ofCluster(List<NodeId> leaders, List<Peer> asked) {
         List<Claim> claims = new ArrayList<>();
         if (leaders.isEmpty()
                 && story.timeline().roles().stream()
@@ -221,7 +234,7 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                                         && one.role().kind() != RoleKind.PROPOSER))) {
             claims.add(leaderless());
         }
-        List<NodeId> needed = leaders.size() == 1 ? needed(leaders.get(0)) : story.nodes();
+        List<NodeId> needed = leaders.size() == 1 ? needed(leaders.get(0), asked) : story.nodes();
         leaders.stream()
                 .filter(leader -> leaders.size() == 1)
                 .map(leader -> RollCalls.ofLeader(story, leader, time, story.nodes()))
@@ -239,11 +252,8 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
     }
 
     /** The nodes whose troubles can have kept the client waiting. A leader that cannot answer depends on all. */
-    private List<NodeId> needed(NodeId leader) {
-        List<Peer> asked = asked(time).peers();
-        if (asked.stream()
-                .anyMatch(peer -> peer.node().equals(leader)
-                        && (peer.fate() == Fate.ANSWERED || peer.fate() == Fate.ANSWER_LOST))) {
+    private List<NodeId> needed(NodeId leader, List<Peer> asked) {
+        if (asked.stream().anyMatch(peer -> peer.node().equals(leader) && hasAnswered(peer))) {
             return asked.stream()
                     .filter(peer -> peer.fate() == Fate.SILENT)
                     .map(Peer::node)
