@@ -86,7 +86,7 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         answered.isEmpty()));
     }
 
-    /** Of those that say the same, the longest represents all. What lasted longest in total comes first. */
+    /** The longest stretch for each reason, ordered by the total time of that reason. */
     public List<Stretch> stretches() {
         ClusterTimeline timeline = story.timeline();
         long[] cuts = Stream.of(timeline.faults(), timeline.stops(), timeline.leaderships())

@@ -13,6 +13,7 @@ import dev.anachron.explain.RollCall.Fate;
 import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.Tally;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -138,22 +139,6 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                                 peer.fate() == Fate.LOST || peer.fate() == Fate.ANSWER_LOST);
     }
 
-    /** When the answer left that ended an operation. A later wait cannot have delayed it. */
-    private long answeredNanos(Operation operation) {
-        return story.trace()
-                .of(Delivered.class)
-                .takeWhile(got -> operation.ok() && got.atNanos() <= operation.returnedNanos())
-                .filter(got ->
-                        got.atNanos() == operation.returnedNanos() && got.to().equals(client))
-                .findFirst()
-                .flatMap(got -> story.trace()
-                        .of(Sent.class)
-                        .filter(sent -> sent.id() == got.id())
-                        .findFirst())
-                .map(Sent::atNanos)
-                .orElse(operation.returnedNanos());
-    }
-
     /** Whether a claim says only that the wait went on. */
     private static boolean isRoutine(Claim claim) {
         return claim instanceof Copy.GaveUp
@@ -182,7 +167,10 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         Reasons.between(story.trace(), operation.invokedNanos(), own.toNanos()).stream()
                 .filter(one -> one.kind() == Reason.Kind.WAITS && one.party().equals(client))
                 .forEach(one -> waiting.add(one.node()));
-        long answeredNanos = answeredNanos(operation);
+        // A wait that began after the answer had left did not delay it.
+        long answeredNanos = operation.ok()
+                ? Exchange.of(operation, story.trace()).answeredNanos()
+                : operation.returnedNanos();
         List<RollCall> waits = new NodeWaits(story)
                 .longest(
                         operation.invokedNanos(),
