@@ -122,6 +122,8 @@ class StoryCasesTest {
             slow-answer             |   | no answer had come from n1 | n1 sent messages
             other-put               |   | neither had write y=1103 | 1.351 s One Put
             get-beside-put          |   | each answered by a node | One Get message
+            repeated-answer         |   | n3 got the request, but sent nothing back | the answer of n4 was lost
+            stalled-answer          |   | 1.063 s n1 did not wait for a backup | 1.063 s n1 answered
             slow-gossip             |   | nothing-lost violated | has no effect
             repaired-later          |   | 1 of 1 expectations met | durability violated
             nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why

@@ -323,7 +323,7 @@ final class Replica {
                     RuleLog.note(
                             out,
                             request.client(),
-                            "answered without waiting for a backup (asynchronous replication)");
+                            "did not wait for a backup (asynchronous replication)");
                 }
                 answer(request, session, out);
             }
