@@ -83,6 +83,7 @@ class TakeOverTest {
             choose(opened, "c2.guarantee=read-your-writes");
             assertThat(page.locator(".walkthrough .concept").textContent())
                     .isEqualTo("Your setting stops your attack. Watch this one.");
+            assertThat(page.locator(".takeover > .controls").isVisible()).isFalse();
             while (page.locator(".walkthrough .ways").count() == 0) {
                 page.locator(".walkthrough .next").click();
             }
@@ -90,6 +91,7 @@ class TakeOverTest {
                     .contains("got old 1");
             page.locator(".walkthrough .next").click();
             assertThat(progress(opened)).isEqualTo("countered");
+            assertThat(page.locator(".takeover > .controls").isVisible()).isTrue();
             assertThat(page.evaluate("Anachron.resultsText()")).isEqualTo("No results yet.");
             choose(opened, "c2.guarantee=monotonic-reads");
             opened.until("Anachron.resultsText().includes(location.hash)");

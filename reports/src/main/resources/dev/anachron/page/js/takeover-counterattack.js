@@ -30,8 +30,13 @@ export function playCounterattack(run, parent) {
     const stops = Array.from(new Set([...attack.actions.map(one => one.atNanos), ...ends, attack.untilNanos]), nanos => nanos - 1).sort((a, b) => a - b);
     const steps = [{ film: 0, from: stops[0], to: stops[0], term: 'Your setting stops your attack. Watch this one.', say: 'The cluster keeps your setting.' },
       ...stops.slice(1).map((to, i) => ({ film: 0, from: stops[i], to, say: happenings(film, stops[i], to) }))];
-    const screen = new LessonScreen(parent, [film], { title: run.challenge.title, steps, links: [], moved: () => {}, leave: () => screen.close(),
+    const screen = new LessonScreen(parent, [film], { title: run.challenge.title, steps, links: [], moved: () => {},
+      leave: () => {
+        screen.close();
+        parent.classList.remove('covered');
+      },
       summary: (story[story.length - 1]?.text ?? 'So this attack reaches the goal.') + ' Try other settings.' });
+    parent.classList.add('covered');
     screen.show(0);
   })).catch(failure => run.fail(failure));
 }
