@@ -62,7 +62,7 @@ final class Recorder {
     /** Null unless only insights are kept, and the run may be measured. */
     private final @Nullable LeaderEvents leaders;
 
-    /** Null unless all events are kept. */
+    /** Null unless the sink wants causes. */
     final @Nullable CauseRecorder causes;
 
     /** The number of the latest input, and of the one whose handler makes the present events. */
@@ -101,7 +101,7 @@ final class Recorder {
         this.sink = insightsOnly ? null : sink;
         this.requests = insightsOnly ? new WaitingRequests() : null;
         this.leaders = insightsOnly && digesting ? new LeaderEvents() : null;
-        this.causes = this.sink == null ? null : new CauseRecorder();
+        this.causes = sink != null && sink.wantsCauses() ? new CauseRecorder() : null;
     }
 
     void add(Observer observer) {
@@ -217,9 +217,9 @@ final class Recorder {
                 digest.mix(arrivedNanos);
             }
         }
-        if (sink != null && causes != null) {
+        if (sink != null) {
             sink.take(new TraceEvent.Delivered(
-                    atNanos, arrivedNanos, id, from, to.id, message, cause, causes.ended(id)));
+                    atNanos, arrivedNanos, id, from, to.id, message, cause, ended(id)));
         } else if (requests != null && message instanceof Request) {
             requests.left(atNanos, id);
         }
@@ -257,13 +257,17 @@ final class Recorder {
             digest.mix(id);
             digest.mix(lastWhyHash);
         }
-        if (sink != null && causes != null) {
-            causes.ended(id);
+        if (sink != null) {
+            ended(id);
             sink.take(new TraceEvent.Dropped(
                     atNanos, id, from, to, message, why, new Disturbance(effect, fault)));
         } else if (requests != null && message instanceof Request) {
             requests.left(atNanos, id);
         }
+    }
+
+    private @Nullable Disturbance ended(long id) {
+        return causes == null ? null : causes.ended(id);
     }
 
     /** Records that a fault replaced a message. The trace shows the new one at its delivery. */

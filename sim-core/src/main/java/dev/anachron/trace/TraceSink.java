@@ -13,4 +13,9 @@ public interface TraceSink {
     default boolean wantsCalls() {
         return !wantsInsightsOnly();
     }
+
+    /** Whether the run keeps the reasons and logs of nodes, and the faults behind late messages. */
+    default boolean wantsCauses() {
+        return !wantsInsightsOnly();
+    }
 }

@@ -14,10 +14,11 @@ import dev.anachron.trace.Visibility.Trial;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,31 +37,38 @@ public final class WarsLatencies implements TraceSink {
     /** No node holds back the effects of this many handlers. */
     private static final int RECENT_INPUTS = 10_000;
 
-    private final SortedSet<NodeId> clients;
+    private final Set<NodeId> clients;
     private final int trials;
     /** The current operation of each client, which has at most one. */
-    private final Map<NodeId, Asked> asked = new LinkedHashMap<>();
+    private final Map<NodeId, Call> asked = new LinkedHashMap<>();
 
-    private final Map<NodeId, Asked> written = new LinkedHashMap<>();
+    private final Map<NodeId, Call> written = new LinkedHashMap<>();
     /** The messages of these operations that nodes handled recently, by the number of the input. */
-    private final TreeMap<Integer, Leg> work = new TreeMap<>();
+    private final Map<Integer, Leg> work = new LinkedHashMap<>();
 
     private final Map<Long, Leg> underWay = new LinkedHashMap<>();
     private final List<Pair> pairs = new ArrayList<>();
     private long requests;
 
+    /** A request with its times. Only the times are kept for all trials. */
+    private record Call(Request request, Asked times) {
+        boolean isWriteOf(String key, Value value) {
+            return request.command() instanceof Command.Write write
+                    && write.key().equals(key)
+                    && write.value().equals(value);
+        }
+    }
+
     private static final class Asked {
-        final Request request;
         final NodeId coordinator;
         final long startNanos;
         long doneNanos = SimTime.NEVER;
-        final List<Arrival> arrivals = new ArrayList<>(3);
+        Arrival[] arrivals = {};
 
         /** The number of answers that its coordinator waited for. */
         int quorum;
 
-        Asked(Request request, NodeId coordinator, long startNanos) {
-            this.request = request;
+        Asked(NodeId coordinator, long startNanos) {
             this.coordinator = coordinator;
             this.startNanos = startNanos;
         }
@@ -79,10 +87,9 @@ public final class WarsLatencies implements TraceSink {
             return doneNanos - startNanos;
         }
 
-        boolean isWriteOf(String key, Value value) {
-            return request.command() instanceof Command.Write write
-                    && write.key().equals(key)
-                    && write.value().equals(value);
+        void add(Arrival arrival) {
+            arrivals = Arrays.copyOf(arrivals, arrivals.length + 1);
+            arrivals[arrivals.length - 1] = arrival;
         }
     }
 
@@ -126,7 +133,7 @@ public final class WarsLatencies implements TraceSink {
      * @param trials the number of pairs of a write and a read to measure
      */
     public WarsLatencies(SortedSet<NodeId> clients, int trials) {
-        this.clients = clients;
+        this.clients = new LinkedHashSet<>(clients);
         this.trials = trials;
     }
 
@@ -136,12 +143,16 @@ public final class WarsLatencies implements TraceSink {
     }
 
     @Override
+    public boolean wantsCauses() {
+        return false;
+    }
+
+    @Override
     public void take(TraceEvent event) {
         if (event instanceof Delivered delivered) {
             delivered(delivered);
         } else if (event instanceof Sent sent) {
             sent(sent);
-
         } else if (event instanceof Dropped dropped) {
             underWay.remove(dropped.id());
         }
@@ -150,12 +161,12 @@ public final class WarsLatencies implements TraceSink {
     private void delivered(Delivered delivered) {
         NodeId node = delivered.to();
         if (work.size() > RECENT_INPUTS) {
-            work.pollFirstEntry();
+            work.remove(work.keySet().iterator().next());
         }
         if (delivered.message() instanceof Request request && clients.contains(request.client())) {
             requests++;
-            Asked fresh = new Asked(request, node, delivered.atNanos());
-            asked.put(request.client(), fresh);
+            Asked fresh = new Asked(node, delivered.atNanos());
+            asked.put(request.client(), new Call(request, fresh));
             work.put(delivered.number(), new Leg(fresh, null));
             return;
         }
@@ -166,7 +177,7 @@ public final class WarsLatencies implements TraceSink {
             leg.arrival().order = delivered.number();
         } else if (leg != null) {
             Arrival arrival = new Arrival(delivered);
-            leg.of().arrivals.add(arrival);
+            leg.of().add(arrival);
             work.put(delivered.number(), new Leg(leg.of(), arrival));
         }
     }
@@ -187,20 +198,20 @@ public final class WarsLatencies implements TraceSink {
     }
 
     private void done(NodeId client, Response.Done done, long atNanos) {
-        Asked ended = asked.get(client);
+        Call ended = asked.get(client);
         if (ended == null || ended.request.serial() != done.serial()) {
             return;
         }
         asked.remove(client);
-        ended.doneNanos = atNanos;
+        ended.times.doneNanos = atNanos;
         if (!ended.request.command().readsOnly()) {
             written.put(client, ended);
             return;
         }
-        Asked write = written.remove(client);
+        Call write = written.remove(client);
         if (write != null) {
             String key = ended.request.command().key();
-            pairs.add(new Pair(write, ended, write.isWriteOf(key, done.value())));
+            pairs.add(new Pair(write.times, ended.times, write.isWriteOf(key, done.value())));
         }
     }
 
@@ -238,41 +249,49 @@ public final class WarsLatencies implements TraceSink {
      * messages take as long as those of the given read.
      */
     private static long freshFrom(Asked write, Asked read) {
-        long earliest = SimTime.NEVER;
-        for (Arrival get : read.arrivals) {
+        long[] hasWriteFrom = new long[read.arrivals.length];
+        long[] savingNanos = new long[read.arrivals.length];
+        for (int i = 0; i < hasWriteFrom.length; i++) {
+            Arrival get = read.arrivals[i];
             Arrival put = write.at(get.replica);
-            if (put != null && get.backNanos != SimTime.NEVER) {
-                earliest = Math.min(
-                        earliest,
-                        Math.max(
-                                hasWriteFrom(write, read, get),
-                                outvotedUntil(write, read, get, put.answeredNanos - put.atNanos)));
+            if (put == null || put.answeredNanos == SimTime.NEVER) {
+                hasWriteFrom[i] = SimTime.NEVER;
+            } else {
+                hasWriteFrom[i] = put.atNanos
+                        - write.doneNanos
+                        - (get.atNanos - get.waitedNanos - read.startNanos);
+                savingNanos[i] = put.answeredNanos - put.atNanos;
+            }
+        }
+        long earliest = SimTime.NEVER;
+        for (int i = 0; i < hasWriteFrom.length; i++) {
+            Arrival get = read.arrivals[i];
+            if (hasWriteFrom[i] < earliest && get.backNanos != SimTime.NEVER) {
+                long savedNanos = SimTime.plus(hasWriteFrom[i], savingNanos[i]);
+                long outvoted = outvotedUntil(read, get, savedNanos, hasWriteFrom);
+                earliest = Math.min(earliest, Math.max(hasWriteFrom[i], outvoted));
             }
         }
         return earliest;
     }
 
-    /** The delay from which on the read reaches this replica after the write. */
-    private static long hasWriteFrom(Asked write, Asked read, Arrival get) {
-        Arrival put = write.at(get.replica);
-        return put == null || put.answeredNanos == SimTime.NEVER
-                ? SimTime.NEVER
-                : put.atNanos - write.doneNanos - (get.atNanos - get.waitedNanos - read.startNanos);
-    }
-
-    /** The delay up to which a quorum without the write answers before this replica, which must first finish saving it. */
-    private static long outvotedUntil(Asked write, Asked read, Arrival get, long savingNanos) {
-        long savedNanos = SimTime.plus(hasWriteFrom(write, read, get), savingNanos);
-        long[] until = new long[read.arrivals.size()];
+    /**
+     * The delay up to which a quorum without the write answers before this replica, which must first finish saving it.
+     *
+     * @param hasWriteFrom for each arrival of the read, the delay from which on it comes after the write
+     */
+    private static long outvotedUntil(
+            Asked read, Arrival get, long savedNanos, long[] hasWriteFrom) {
+        long[] until = new long[hasWriteFrom.length];
         int count = 0;
-        for (Arrival other : read.arrivals) {
+        for (int i = 0; i < hasWriteFrom.length; i++) {
+            Arrival other = read.arrivals[i];
             if (other != get && other.backNanos != SimTime.NEVER) {
                 long slowerNanos =
                         other.backNanos - other.waitedNanos - (get.backNanos - get.waitedNanos);
                 boolean faster = slowerNanos < 0 || (slowerNanos == 0 && other.order < get.order);
                 until[count++] = Math.min(
-                        hasWriteFrom(write, read, other),
-                        faster ? SimTime.NEVER : savedNanos - slowerNanos);
+                        hasWriteFrom[i], faster ? SimTime.NEVER : savedNanos - slowerNanos);
             }
         }
         Arrays.sort(until, 0, count);

@@ -12,7 +12,10 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
 import dev.anachron.testing.Setups;
 import dev.anachron.testing.Ticking;
+import dev.anachron.trace.TraceSink;
+import dev.anachron.trace.WarsLatencies;
 import java.lang.management.ManagementFactory;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +72,21 @@ class AllocationTest {
         Ticking pinging = new Ticking(
                 (self, out) -> out.send(self, PING), (self, out) -> out.send(self, PING));
         assertThat(bytesPerEvent(pinging, 0)).isLessThan(BYTES_AT_MOST);
+    }
+
+    /** Probes go on for millions of events, whose reasons nobody reads. */
+    @Test
+    void aProbedRunDescribesNoReason() {
+        assertThat(reasonsDescribed(new WarsLatencies(new TreeSet<>(), 1))).isZero();
+        assertThat(reasonsDescribed(event -> {})).isPositive();
+    }
+
+    private static int reasonsDescribed(TraceSink sink) {
+        int[] described = {0};
+        Ticking waiting = new Ticking(
+                (self, out) -> out.waits(self, to -> to.value(++described[0])), (self, out) -> {});
+        new Kernel(setup(waiting, 0, 1), 1, new Recorder(false, sink), null).runUntil(() -> false);
+        return described[0];
     }
 
     /** The measure sees an object: a message of its own for each delivery. */
