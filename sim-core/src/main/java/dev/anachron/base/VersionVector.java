@@ -43,6 +43,9 @@ public record VersionVector(SortedMap<Long, Long> known) implements Described {
 
     /** All versions that are in either vector. */
     public VersionVector merge(VersionVector other) {
+        if (other.isNone()) {
+            return this;
+        }
         SortedMap<Long, Long> more = new TreeMap<>(known);
         other.known.forEach((epoch, number) -> more.merge(epoch, number, Math::max));
         return new VersionVector(more);

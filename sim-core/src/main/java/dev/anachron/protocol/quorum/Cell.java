@@ -30,8 +30,8 @@ record Cell(List<Sibling> siblings) implements Described {
      * that was removed in one version and is in another comes back. Beside other versions, a deleted one has no value.
      */
     Value value() {
-        if (siblings.size() == 1) {
-            return siblings.get(0).value(); // nil for a tombstone
+        if (siblings.size() <= 1) {
+            return siblings.isEmpty() ? Value.NIL : siblings.get(0).value(); // nil for a tombstone
         }
         List<Value> values = values();
         if (values.size() <= 1) {
@@ -67,8 +67,11 @@ record Cell(List<Sibling> siblings) implements Described {
 
     /** The versions that an update changes. */
     List<Version> changed() {
+        if (siblings.size() <= 1) {
+            return siblings.isEmpty() ? List.of() : List.of(version());
+        }
         Value from = toChange();
-        boolean all = siblings.size() == 1 || from instanceof Value.Items;
+        boolean all = from instanceof Value.Items;
         return siblings.stream()
                 .filter(sibling -> all || sibling.value().equals(from))
                 .limit(all ? siblings.size() : 1)
@@ -85,13 +88,20 @@ record Cell(List<Sibling> siblings) implements Described {
 
     /** The versions that a client knows once it has read this cell. */
     VersionVector context() {
-        return siblings.stream()
-                .map(Sibling::context)
-                .reduce(VersionVector.NONE, VersionVector::merge);
+        VersionVector context = VersionVector.NONE;
+        for (Sibling sibling : siblings) {
+            context = context.merge(sibling.context());
+        }
+        return context;
     }
 
     boolean isTombstone() {
-        return !siblings.isEmpty() && siblings.stream().allMatch(Sibling::isTombstone);
+        for (Sibling sibling : siblings) {
+            if (!sibling.isTombstone()) {
+                return false;
+            }
+        }
+        return !siblings.isEmpty();
     }
 
     /** Whether it has a version that the other cell neither has nor has replaced. */
@@ -135,6 +145,12 @@ record Cell(List<Sibling> siblings) implements Described {
     Cell merge(Cell other) {
         if (!other.isNewerThan(this)) {
             return this;
+        }
+        // Most writes replace the only version, and need no new cell.
+        if (other.siblings.size() == 1
+                && (siblings.isEmpty()
+                        || (siblings.size() == 1 && other.replaces(siblings.get(0))))) {
+            return other;
         }
         List<Sibling> merged = new ArrayList<>();
         for (Sibling mine : siblings) {

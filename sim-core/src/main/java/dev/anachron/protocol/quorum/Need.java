@@ -24,13 +24,21 @@ record Need(List<Share> shares) {
      */
     record Share(Set<NodeId> among, int count) {
         boolean isMetBy(Collection<NodeId> answered) {
-            return answered.size() >= count
-                    && answered.stream().filter(among::contains).count() >= count;
+            int counted = 0;
+            for (NodeId node : answered) {
+                counted += among.contains(node) ? 1 : 0;
+            }
+            return counted >= count;
         }
     }
 
     boolean isMetBy(Collection<NodeId> answered) {
-        return shares.stream().allMatch(share -> share.isMetBy(answered));
+        for (Share share : shares) {
+            if (!share.isMetBy(answered)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The given nodes whose answers count. */

@@ -70,7 +70,7 @@ final class Quorums {
     }
 
     private Quorums(List<NodeId> ring, Regions regions, Settings settings) {
-        this.ring = ring;
+        this.ring = List.copyOf(ring);
         this.stores = new LinkedHashSet<>(ring);
         this.regions = regions;
         this.settings = settings;
@@ -138,7 +138,7 @@ final class Quorums {
     List<NodeId> replicasOf(String key) {
         List<NodeId> order = from(key);
         if (perRegion() == 0) {
-            return order.subList(0, replicas());
+            return replicas() == order.size() ? order : order.subList(0, replicas());
         }
         List<NodeId> chosen = new ArrayList<>();
         for (String region : regions.nodes().keySet()) {
@@ -155,7 +155,10 @@ final class Quorums {
     }
 
     private List<NodeId> from(String key) {
-        int start = replicas() == ring.size() ? 0 : place(key);
+        if (replicas() == ring.size()) {
+            return ring;
+        }
+        int start = place(key);
         List<NodeId> order = new ArrayList<>(ring.subList(start, ring.size()));
         order.addAll(ring.subList(0, start));
         return order;
