@@ -35,6 +35,8 @@ public final class ClusterTimeline {
     private final SortedMap<NodeId, List<Span<ProcessChanged>>> stops = new TreeMap<>();
     private final SortedMap<Integer, List<Span<FaultChanged>>> faults = new TreeMap<>();
     private final List<Span<Noted>> timesWithLeader = new ArrayList<>();
+    private final List<RoleSpan> rolesInOrder;
+    private final List<RoleSpan> leaderships;
 
     /** The nodes that lead after the events seen so far. */
     private final SortedSet<NodeId> leading = new TreeSet<>();
@@ -55,6 +57,8 @@ public final class ClusterTimeline {
     public ClusterTimeline(Trace trace) {
         this.trace = trace;
         trace.events().insights().forEach(this::see);
+        rolesInOrder = inOrder(roles.values());
+        leaderships = rolesInOrder.stream().filter(RoleSpan::leads).toList();
     }
 
     private void see(Insight event) {
@@ -117,7 +121,12 @@ public final class ClusterTimeline {
 
     /** The roles of all nodes, in the order in which they were taken; within an instant, by node. */
     public List<RoleSpan> roles() {
-        return inOrder(roles.values());
+        return rolesInOrder;
+    }
+
+    /** The roles of a node, in order, if it took them at this moment or later. */
+    public Stream<RoleSpan> roles(NodeId node, long sinceNanos) {
+        return since(roles.getOrDefault(node, List.of()), sinceNanos);
     }
 
     /** The roles of all nodes, in the order of the trace. */
@@ -127,7 +136,12 @@ public final class ClusterTimeline {
 
     /** The roles that lead. */
     public List<RoleSpan> leaderships() {
-        return roles().stream().filter(RoleSpan::leads).toList();
+        return leaderships;
+    }
+
+    /** The roles that lead, if they were taken at this moment or later. */
+    public Stream<RoleSpan> leaderships(long sinceNanos) {
+        return since(leaderships, sinceNanos);
     }
 
     /** The first leadership of each epoch, in the order of the trace. */
@@ -167,9 +181,7 @@ public final class ClusterTimeline {
 
     /** The times in which a node was down, in order, if they began at this moment or later. */
     public Stream<Span<ProcessChanged>> crashes(NodeId node, long sinceNanos) {
-        List<Span<ProcessChanged>> own = stops.getOrDefault(node, List.of());
-        int first = BinarySearch.firstIndex(own, stop -> stop.fromNanos() >= sinceNanos);
-        return own.subList(first, own.size()).stream()
+        return since(stops.getOrDefault(node, List.of()), sinceNanos)
                 .filter(stop -> stop.began().change() == Change.CRASHED);
     }
 
@@ -209,6 +221,11 @@ public final class ClusterTimeline {
                 .flatMap(List::stream)
                 .sorted(Comparator.comparingLong(Span::fromNanos))
                 .toList();
+    }
+
+    private static <S extends Span<?>> Stream<S> since(List<S> spans, long nanos) {
+        int first = BinarySearch.firstIndex(spans, span -> span.fromNanos() >= nanos);
+        return spans.subList(first, spans.size()).stream();
     }
 
     private static <S extends Span<?>> @Nullable S at(List<S> spans, long nanos) {

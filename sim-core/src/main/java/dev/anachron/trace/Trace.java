@@ -108,7 +108,11 @@ public record Trace(
 
     /** Passes every event to the reader of each shard that it concerns, all in one pass. */
     public void deal(Function<Shard, Consumer<TraceEvent>> readers) {
-        ShardEvents.deal(events, shards, readers);
+        if (shards.divided()) {
+            ShardEvents.deal(events, shards, readers);
+        } else {
+            events.forEach(readers.apply(shards.all().get(0)));
+        }
     }
 
     /** The events of one kind. */

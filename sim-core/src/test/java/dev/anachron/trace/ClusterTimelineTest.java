@@ -82,6 +82,17 @@ class ClusterTimelineTest {
     }
 
     @Test
+    void findsTheRolesFromAMomentOn() {
+        ClusterTimeline timeline =
+                timeline("1 n1 leader 1; 3 n2 leader 2; 3 n1 follower 2; 5 n1 leader 3");
+        long sinceNanos = timeline.leaderships().get(1).fromNanos();
+
+        assertThat(text(timeline.roles(N1, sinceNanos).toList())).isEqualTo("n1 3-5, n1 5-");
+        assertThat(text(timeline.leaderships(sinceNanos).toList())).isEqualTo("n2 3-, n1 5-");
+        assertThat(text(timeline.leaderships(sinceNanos + 1).toList())).isEqualTo("n1 5-");
+    }
+
+    @Test
     void aNodeThatRefusesToStartStaysDown() {
         ClusterTimeline timeline = timeline(
                 change(1, Change.CRASHED), change(2, Change.REFUSED), change(3, Change.RESTARTED));

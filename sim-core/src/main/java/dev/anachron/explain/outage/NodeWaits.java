@@ -79,13 +79,19 @@ record NodeWaits(StoryBuilder story) {
                 || story.timeline().stop(reason.node(), stretch.fromNanos()) != null) {
             return;
         }
+        Optional<RoleSpan> next = story.timeline()
+                .roles(reason.node(), reason.atNanos())
+                .filter(role -> role.began().cause() > reason.cause()
+                        && (reason.party().equals(reason.node())
+                                || role.role().kind() != RoleKind.PROPOSER))
+                .findFirst();
         long endNanos = Stream.concat(
-                        story.timeline().crashes(reason.node(), reason.atNanos()),
-                        story.timeline().roles().stream()
-                                .filter(role -> role.node().equals(reason.node())
-                                        && role.began().cause() > reason.cause()
-                                        && (reason.party().equals(reason.node())
-                                                || role.role().kind() != RoleKind.PROPOSER)))
+                        story
+                                .timeline()
+                                .crashes(reason.node(), reason.atNanos())
+                                .findFirst()
+                                .stream(),
+                        next.stream())
                 .mapToLong(Span::fromNanos)
                 .reduce(untilNanos, Math::min);
         Interval time = new Interval(reason.atNanos(), endNanos).within(stretch);

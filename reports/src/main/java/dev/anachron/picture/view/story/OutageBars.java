@@ -73,9 +73,9 @@ final class OutageBars {
                         "time-out"));
         for (RoleSpan role : timeline.roles()) {
             if (role.node().equals(node) && role.leads()) {
-                timeline.leaderships().stream()
+                timeline.leaderships(role.fromNanos())
+                        .takeWhile(next -> role.contains(next.fromNanos()))
                         .filter(next -> next.epoch() > role.epoch()
-                                && role.contains(next.fromNanos())
                                 && !scene.part().trace().shards().divided())
                         .findFirst()
                         .ifPresent(next -> lane.add(
