@@ -45,6 +45,12 @@ final class RollCalls {
     /** By peer, when it last sent the caller something in this time. */
     private final Map<NodeId, Long> lastSentNanos = new TreeMap<>();
 
+    /** By peer, the serial of the latest request whose result the caller has got from it. */
+    private final Map<NodeId, Long> lastDone = new TreeMap<>();
+
+    /** A client that needs several answers repeats its request also to the peers that have given theirs. */
+    private final Set<Long> repeated = new TreeSet<>();
+
     private static final class Call {
         final Sent sent;
 
@@ -78,6 +84,11 @@ final class RollCalls {
         this.time = time;
         this.paths = new CriticalPaths(story.timeline());
         for (TraceEvent event : story.trace().events()) {
+            if (event instanceof Delivered got
+                    && got.to().equals(caller)
+                    && got.message() instanceof Response.Done done) {
+                lastDone.merge(got.from(), done.serial(), Math::max);
+            }
             if (event.atNanos() > time.toNanos() && underWay.isEmpty() && byInput.isEmpty()) {
                 break;
             } else if (event.atNanos() >= time.fromNanos()) {
@@ -100,6 +111,9 @@ final class RollCalls {
         underWay.put(sent.id(), call);
         if (sent.message() instanceof Request request && request.client().equals(caller)) {
             byRequest.put(List.of(sent.to(), request.serial(), request.attempt()), call);
+            if (lastDone.getOrDefault(sent.to(), -1L) == request.serial()) {
+                repeated.add(sent.id());
+            }
         }
     }
 
@@ -161,7 +175,7 @@ final class RollCalls {
                 : sent.message() instanceof Response response ? response : null;
     }
 
-    /** Each peer with the message that came furthest. */
+    /** Each peer with the message that came furthest, unless only a needless repetition failed. */
     List<Peer> peers() {
         return peers(sent -> false);
     }
@@ -177,7 +191,10 @@ final class RollCalls {
                 call.sent.to(),
                 peer(call, refusals, isNew.test(call.sent)),
                 (one, later) -> saysMore(later, one) ? later : one));
-        return List.copyOf(peers.values());
+        return peers.values().stream()
+                .filter(peer ->
+                        !peer.isObstacle() || !repeated.contains(peer.message().id()))
+                .toList();
     }
 
     private static boolean saysMore(Peer later, Peer first) {

@@ -18,7 +18,6 @@ import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Request;
-import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.Reason;
@@ -202,10 +201,7 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
     }
 
     private RollCall asked(Interval part) {
-        List<Peer> peers = new RollCalls(story, client, part, sent -> true)
-                .peers().stream()
-                        .filter(peer -> !peer.isObstacle() || !wasAnswered(peer.message()))
-                        .toList();
+        List<Peer> peers = new RollCalls(story, client, part, sent -> true).peers();
         // The step has the time of a request, which need not be the start of the stretch.
         long askedNanos = peers.stream()
                 .map(Peer::message)
@@ -214,18 +210,6 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                 .min()
                 .orElse(part.fromNanos());
         return new RollCall(askedNanos, part.toNanos(), client, "", peers, false);
-    }
-
-    /** A client that needs several answers repeats its request also to the nodes that have given theirs. */
-    private boolean wasAnswered(Sent sent) {
-        return sent.message() instanceof Request request
-                && story.trace()
-                        .of(Delivered.class)
-                        .takeWhile(got -> got.atNanos() < sent.atNanos())
-                        .anyMatch(got -> got.to().equals(client)
-                                && got.from().equals(sent.to())
-                                && got.message() instanceof Response.Done done
-                                && done.serial() == request.serial());
     }
 
     /** What nodes waited for on their own account, and whom the leaders could not reach. */
