@@ -62,7 +62,7 @@ final class Recorder {
     /** Null unless only insights are kept, and the run may be measured. */
     private final @Nullable LeaderEvents leaders;
 
-    /** Null unless the sink wants causes. */
+    /** Null unless {@link TraceSink#wantsCauses} is true. */
     final @Nullable CauseRecorder causes;
 
     /** The number of the latest input, and of the one whose handler makes the present events. */

@@ -74,7 +74,7 @@ class AllocationTest {
         assertThat(bytesPerEvent(pinging, 0)).isLessThan(BYTES_AT_MOST);
     }
 
-    /** Probes go on for millions of events, whose reasons nobody reads. */
+    /** A probed run has millions of events, and only its latencies are used. */
     @Test
     void aProbedRunDescribesNoReason() {
         assertThat(reasonsDescribed(new WarsLatencies(new TreeSet<>(), 1))).isZero();

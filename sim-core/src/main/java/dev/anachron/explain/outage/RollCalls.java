@@ -48,7 +48,7 @@ final class RollCalls {
     /** By peer, the serial of the latest request whose result the caller has got from it. */
     private final Map<NodeId, Long> lastDone = new TreeMap<>();
 
-    /** A client that needs several answers repeats its request also to the peers that have given theirs. */
+    /** The ids of messages that repeat a request to a peer whose result has already arrived, as in PBFT. */
     private final Set<Long> repeated = new TreeSet<>();
 
     private static final class Call {
