@@ -93,7 +93,7 @@ class PublicApiTest {
                 .results()
                 .map(found -> found.group(1))
                 .toList();
-        Pattern files = Pattern.compile(".*/dev/anachron/(?!spi/internal/)("
+        Pattern files = Pattern.compile(".*/dev/anachron/(?!spi/internal/|engine/\\w+/)("
                 + String.join("|", listed).replace('.', '/') + ")[/$.].*");
         Map<String, Set<String>> types = new TreeMap<>();
         for (JavaClass found : new ClassFileImporter()

@@ -16,6 +16,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.anachron.engine.Observer;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
 import dev.anachron.load.Source;
@@ -125,6 +128,31 @@ class WallsTest {
         slices().assignedFrom(new PackagesOfScenarios())
                 .should()
                 .beFreeOfCycles()
+                .check(HOUSE);
+    }
+
+    /** The public API keeps three types in {@code engine} that count as below its parts. */
+    @Test
+    void aPartOfTheEngineSeesOnlyThoseBeforeIt() {
+        String allowed = "";
+        for (String part :
+                List.of("loop", "recording", "process", "transport", "cluster", "faults")) {
+            allowed = (allowed + " engine." + part).strip();
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(packages("engine." + part))
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(packages("engine"))
+                            .and(not(resideInAnyPackage(packages(allowed))))
+                            .and(not(belongToAnyOf(
+                                    Run.class, Observer.class, SimulationException.class))))
+                    .check(HOUSE);
+        }
+        noClasses()
+                .that(belongToAnyOf(Run.class, Observer.class, SimulationException.class)
+                        .or(not(resideInAnyPackage(packages("engine")))))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(packages(allowed)))
                 .check(HOUSE);
     }
 

@@ -1,6 +1,9 @@
 package dev.anachron.engine;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.engine.process.SimProcess;
+import dev.anachron.engine.process.Timers;
+import dev.anachron.engine.transport.MessagesInFlight;
 import dev.anachron.network.Envelope;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Timer;
@@ -36,31 +39,30 @@ public record RunSoFar(
     /** Simulates all events up to and including this instant. */
     public static RunSoFar of(Setup setup, long seed, long atNanos, LongConsumer overseer) {
         TraceStore store = TraceStore.inMemory();
-        Kernel kernel = new Kernel(setup.lasting(atNanos), seed, new Recorder(true, store), null);
-        MessagesInFlight messages = new MessagesInFlight(kernel);
-        kernel.inFlight = messages;
+        Kernel kernel = new Kernel(setup.lasting(atNanos), seed, true, store);
+        MessagesInFlight messages = kernel.transport.inFlight();
         Run run = kernel.run(
                 overseer,
                 hash -> new Trace(store.events(), hash, setup.cluster().shards()));
         return new RunSoFar(
                 run,
-                kernel.parties().stream()
-                        .map(kernel::process)
+                kernel.processes.parties().stream()
+                        .map(kernel.processes::get)
                         .map(RunSoFar::party)
                         .toList(),
                 messages.all(),
                 run.faults().stream()
-                        .filter(fault -> !kernel.fault(fault.number()).isOver())
+                        .filter(fault -> !kernel.faults.fault(fault.number()).isOver())
                         .map(fault -> new ActiveFault(fault, messages.heldBy(fault.number())))
                         .toList());
     }
 
     private static Party party(SimProcess process) {
-        Timers.Entry longest = process.longestTimer();
+        Timers.Timeout longest = process.timers.longest();
         return new Party(
                 process.id,
-                process.isUp(),
-                process.isFrozen(),
+                process.life.isUp(),
+                process.life.isPaused(),
                 longest == null || longest.waiting ? "" : Timer.nameOf(longest.timer));
     }
 }

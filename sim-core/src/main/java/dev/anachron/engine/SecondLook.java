@@ -1,5 +1,7 @@
 package dev.anachron.engine;
 
+import dev.anachron.engine.cluster.Watch;
+import dev.anachron.engine.recording.Recorder;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.InsightEvents;
@@ -49,7 +51,7 @@ public final class SecondLook {
         // Without a leader, the order of writes depends on their calls.
         boolean withCalls =
                 setup.cluster().service(setup.cluster().shards().all().get(0)).writesAnywhere();
-        Recorder recorder = new Recorder(observer == null, new TraceSink() {
+        Kernel kernel = new Kernel(setup, seed, observer == null, new TraceSink() {
             @Override
             public void take(TraceEvent event) {
                 store.take(event);
@@ -65,7 +67,7 @@ public final class SecondLook {
                 return withCalls;
             }
         });
-        Kernel kernel = new Kernel(setup, seed, recorder, null);
+        Recorder recorder = kernel.recorder;
         if (observer != null) {
             kernel.observedBy(observer);
         }
@@ -79,7 +81,7 @@ public final class SecondLook {
                                 recorder.lastNanos(),
                                 recorder.longestQueue(),
                                 recorder.aboutLeaders(),
-                                () -> Simulation.of(setup.lasting(kernel.nowNanos()), seed)
+                                () -> Simulation.of(setup.lasting(kernel.loop.nowNanos()), seed)
                                         .overseenBy(overseer)
                                         .into(stores.get())
                                         .run()
@@ -100,7 +102,7 @@ public final class SecondLook {
         }
         WarsLatencies legs = new WarsLatencies(probing.clients(), probing.trials());
         Setup longer = setup.lasting(probing.endNanos());
-        new Kernel(longer, run.seed(), new Recorder(false, legs), null).runUntil(legs::enough);
+        new Kernel(longer, run.seed(), false, legs).runUntil(legs::enough);
         return run.with(legs.visibility(probing.stepNanos()));
     }
 
@@ -115,8 +117,8 @@ public final class SecondLook {
         if (protocol.repeatability() == Protocol.Repeatability.NONE) {
             return run;
         }
-        Watch watch = new Watch(wanted);
-        Kernel kernel = new Kernel(setup, run.seed(), new Recorder(true, null), watch);
+        Kernel kernel = new Kernel(setup, run.seed(), true, null);
+        Watch watch = kernel.watch(wanted);
         String hash = kernel.run(null, Trace::notKept).trace().hash();
         if (hash.equals(run.trace().hash())) {
             return run.with(watch.states());

@@ -1,5 +1,7 @@
 package dev.anachron.engine;
 
+import dev.anachron.engine.cluster.Watch;
+import dev.anachron.engine.recording.SentAsIs;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceSink;
@@ -108,8 +110,8 @@ public final class Simulation {
         TraceSink sink =
                 store == null ? null : SentAsIs.before(store, setup.cluster().protocol());
         Patience patience = new Patience(watched);
-        Watch watch = watched == 0 ? null : new Watch(patience);
-        Kernel kernel = new Kernel(setup, seed, new Recorder(true, sink), watch);
+        Kernel kernel = new Kernel(setup, seed, true, sink);
+        Watch watch = watched == 0 ? null : kernel.watch(patience);
         if (turn != null) {
             kernel.turn(turn);
         }
@@ -129,7 +131,7 @@ public final class Simulation {
         return events -> {
             first.accept(events);
             if (events % NOW_AND_THEN == 0) {
-                told.accept(kernel.nowNanos());
+                told.accept(kernel.loop.nowNanos());
             }
         };
     }

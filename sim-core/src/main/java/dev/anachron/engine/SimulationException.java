@@ -12,12 +12,12 @@ public final class SimulationException extends RuntimeException {
 
     private final long atNanos;
 
-    SimulationException(long atNanos, String what) {
+    public SimulationException(long atNanos, String what) {
         super("at " + SimTime.text(atNanos) + ", " + what);
         this.atNanos = atNanos;
     }
 
-    SimulationException(long atNanos, String what, Throwable cause) {
+    public SimulationException(long atNanos, String what, Throwable cause) {
         super("at " + SimTime.text(atNanos) + ", " + what, cause);
         this.atNanos = atNanos;
     }
@@ -37,7 +37,7 @@ public final class SimulationException extends RuntimeException {
     }
 
     /** The reason of a failure. Many exceptions of Java have no message, only a name. */
-    static String reason(RuntimeException e) {
+    public static String reason(RuntimeException e) {
         String said = e.getMessage();
         return said == null ? e.getClass().getSimpleName() : said;
     }

@@ -31,47 +31,46 @@ public final class SteppedRun {
     /** Starts the nodes and clients at time 0. */
     public SteppedRun(Setup setup, long seed, TraceStore store, Observer observer) {
         this.store = store;
-        this.kernel = new Kernel(setup, seed, new Recorder(true, store), null);
+        this.kernel = new Kernel(setup, seed, true, store);
         kernel.observedBy(observer);
-        kernel.prepare();
+        kernel.start();
     }
 
     public long nowNanos() {
-        return kernel.nowNanos();
+        return kernel.loop.nowNanos();
     }
 
     public boolean isOver() {
-        return nowNanos() == kernel.setup().durationNanos();
+        return nowNanos() == kernel.setup.durationNanos();
     }
 
     /** Executes the events up to this instant, or to the end of the run. */
     public void advanceTo(long atNanos) {
         reached = false;
-        at(Math.min(atNanos, kernel.setup().durationNanos()), () -> reached = true);
-        kernel.loop().runUntil(() -> reached);
+        at(Math.min(atNanos, kernel.setup.durationNanos()), () -> reached = true);
+        kernel.loop.runUntil(() -> reached);
     }
 
     /** Schedules an action; for now if its instant is past. */
     public void at(long atNanos, Runnable action) {
-        kernel.loop().at(Math.max(atNanos, nowNanos()), "an event from outside", action);
+        kernel.loop.at(Math.max(atNanos, nowNanos()), "an event from outside", action);
     }
 
     /** Gives a node a message without a network. It is lost if the node is down. */
     public void deliver(NodeId node, Message message) {
-        kernel.process(node).receiveLocally(message);
+        kernel.transport.deliverLocally(kernel.processes.get(node), message);
     }
 
     /** How long a message would travel now; {@link SimTime#NEVER} if a fault would lose or hold it. */
     public long transitNanos(NodeId from, NodeId to, Message message) {
         Link link = links.computeIfAbsent(
-                new Topology.Link(from, to), unused -> kernel.network().link(from, to));
+                new Topology.Link(from, to), unused -> kernel.transport.network.link(from, to));
         Transit transit = new Transit();
-        kernel.network()
-                .pass(
-                        new Flight(
-                                new Envelope(0, from, to, message, nowNanos(), 0),
-                                link.drawLatencyNanos(message)),
-                        transit);
+        kernel.transport.network.pass(
+                new Flight(
+                        new Envelope(0, from, to, message, nowNanos(), 0),
+                        link.drawLatencyNanos(message)),
+                transit);
         return transit.nanos;
     }
 
@@ -80,9 +79,7 @@ public final class SteppedRun {
 
         @Override
         public void befell(Flight flight, Fate fate, LinkRule by, int fault) {
-            if (fault != FaultCounters.NOBODY) {
-                kernel.count(fault, fate.effect());
-            }
+            kernel.recorder.faults.count(fault, fate.effect());
         }
 
         @Override
@@ -94,6 +91,6 @@ public final class SteppedRun {
     /** Ends the run at the time that it has reached. */
     public Run finish() {
         return kernel.finish(
-                hash -> new Trace(store.events(), hash, kernel.setup().cluster().shards()));
+                hash -> new Trace(store.events(), hash, kernel.setup.cluster().shards()));
     }
 }

@@ -81,6 +81,10 @@ public final class Disk<T> {
         return flushEveryNanos == 0;
     }
 
+    public boolean isWriting() {
+        return underWay > 0;
+    }
+
     /** Begins to write a record. */
     public void write(T fact) {
         if (facts.size() == doneNanos.length) {

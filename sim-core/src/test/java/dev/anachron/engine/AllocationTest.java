@@ -85,7 +85,7 @@ class AllocationTest {
         int[] described = {0};
         Ticking waiting = new Ticking(
                 (self, out) -> out.waits(self, to -> to.value(++described[0])), (self, out) -> {});
-        new Kernel(setup(waiting, 0, 1), 1, new Recorder(false, sink), null).runUntil(() -> false);
+        new Kernel(setup(waiting, 0, 1), 1, false, sink).runUntil(() -> false);
         return described[0];
     }
 

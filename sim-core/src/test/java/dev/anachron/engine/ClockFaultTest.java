@@ -6,6 +6,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.process.SimClock;
+import dev.anachron.engine.recording.FaultCounters;
 import dev.anachron.fault.clock.ClockFault;
 import dev.anachron.fault.clock.ClockFault.Back;
 import dev.anachron.fault.clock.ClockFault.Correction;
@@ -297,7 +300,7 @@ class ClockFaultTest {
         SimClock clock = new SimClock(
                 new ClockError(SimTime.millis(30), 0, SimTime.millis(7)),
                 new EventLoop(1),
-                new NoCharges());
+                new FaultCounters());
         assertThat(clock.interval())
                 .isEqualTo(new LocalClock.Interval(SimTime.millis(23), SimTime.millis(37)));
         Run run =

@@ -9,6 +9,7 @@ import dev.anachron.base.Description;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Protocol;
 import dev.anachron.testing.Setups;
@@ -16,7 +17,6 @@ import dev.anachron.testing.Ticking;
 import dev.anachron.testing.Ticking.Handler;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -137,19 +137,8 @@ class MisbehaviourTest {
     @Test
     void anInstantThatIsPast() {
         EventLoop loop = new EventLoop(SimTime.SECOND);
-        Event event = new Event() {
-            @Override
-            void happen(@Nullable Object what, long word) {
-                loop.at(4, this, what, word);
-            }
-
-            @Override
-            String text(@Nullable Object what, long word) {
-                return what + " of " + N1;
-            }
-        };
-        loop.at(5_000, event, "the tick", 0);
-        assertThatThrownBy(loop::run)
+        loop.at(5_000, "the first", () -> loop.at(4, "the tick of " + N1, () -> {}));
+        assertThatThrownBy(loop::step)
                 .isInstanceOf(SimulationException.class)
                 .hasMessage(
                         "at 0.000005s, the tick of n1 was to happen at 0.000000s, which is past");

@@ -8,6 +8,6 @@ public final class Bare {
     private Bare() {}
 
     public static Run run(Setup setup, long seed) {
-        return new Kernel(setup, seed, new Recorder(false, null), null).run(null, Trace::notKept);
+        return new Kernel(setup, seed, false, null).run(null, Trace::notKept);
     }
 }

@@ -6,8 +6,8 @@ import dev.anachron.base.Digest;
 import dev.anachron.base.Fingerprint;
 import dev.anachron.base.RandomStream;
 import dev.anachron.cli.bench.BallGame;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import dev.anachron.engine.loop.Event;
+import dev.anachron.engine.loop.EventLoop;
 
 /**
  * Ping-pong with only the work that a run with a hash needs: our queue, a drawn delay, and the digest of each sending
@@ -28,19 +28,22 @@ public final class LeastPingPong {
 
     private long sent;
 
-    private final Event arrival = new Event() {
+    /** The next arrival of one ball. */
+    private final class Arrival implements Event {
+        private Ball ball = new Ball(0, 0);
+        private long number;
+
         @Override
-        void happen(@Nullable Object what, long number) {
-            Ball ball = (Ball) Objects.requireNonNull(what);
+        public void happen() {
             digest.mix(loop.nowNanos(), number, ball.to());
-            send(ball.to(), ball.hop() + 1);
+            send(this, ball.to(), ball.hop() + 1);
         }
 
         @Override
-        String text(@Nullable Object what, long number) {
+        public String text() {
             return "ball " + number;
         }
-    };
+    }
 
     public LeastPingPong(long durationNanos, long seed) {
         loop = new EventLoop(durationNanos);
@@ -50,15 +53,17 @@ public final class LeastPingPong {
     /** Runs from start to end; returns how many messages were delivered. */
     public long run() {
         for (int i = 0; i < BallGame.BALLS; i++) {
-            send(i % BallGame.NODES, i);
+            send(new Arrival(), i % BallGame.NODES, i);
         }
-        loop.run();
+        loop.runUntil(() -> false);
         return loop.events();
     }
 
-    private void send(int from, long hop) {
+    private void send(Arrival arrival, int from, long hop) {
         Ball ball = new Ball(BallGame.next(from, hop), hop);
         digest.mix(loop.nowNanos(), from, fingerprint.take(ball));
-        loop.at(loop.nowNanos() + BallGame.LATENCY.sampleNanos(random), arrival, ball, sent++);
+        arrival.ball = ball;
+        arrival.number = sent++;
+        loop.at(loop.nowNanos() + BallGame.LATENCY.sampleNanos(random), arrival);
     }
 }

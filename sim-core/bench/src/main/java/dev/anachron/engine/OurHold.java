@@ -4,13 +4,12 @@ import dev.anachron.base.Digest;
 import dev.anachron.base.SimTime;
 import dev.anachron.bench.HoldModel;
 import dev.anachron.cli.bench.Delays;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import dev.anachron.engine.loop.Event;
+import dev.anachron.engine.loop.EventLoop;
 
 /**
- * The hold model on the engine's own event loop, each event folded into a digest by time and kind. There is one
- * handler for all events of a kind, as the engine has one for all messages of a link. It
- * lies in the engine's package because the loop is nobody else's business.
+ * The hold model on the engine's own event loop, each event folded into a digest by time and kind. Each pending event is an object, as
+ * each message is in the engine.
  */
 public final class OurHold implements HoldModel {
     private static final int KINDS = 8;
@@ -20,24 +19,29 @@ public final class OurHold implements HoldModel {
     private final Delays delays = new Delays();
 
     /** What happens to each that is pending: it is scheduled again. */
-    private final class Hop extends Event {
-        @Override
-        void happen(@Nullable Object what, long kind) {
-            digest.mix(loop.nowNanos(), kind);
-            loop.at(loop.nowNanos() + delays.next(), this, what, kind);
+    private final class Hop implements Event {
+        private final int kind;
+
+        Hop(int kind) {
+            this.kind = kind;
         }
 
         @Override
-        String text(@Nullable Object what, long kind) {
+        public void happen() {
+            digest.mix(loop.nowNanos(), kind);
+            loop.at(loop.nowNanos() + delays.next(), this);
+        }
+
+        @Override
+        public String text() {
             return "a hop of kind " + kind;
         }
     }
 
     public OurHold(int pending) {
-        Hop[] hops = new Hop[KINDS];
-        Arrays.setAll(hops, kind -> new Hop());
+
         for (int i = 0; i < pending; i++) {
-            loop.at(delays.draw(), hops[i % KINDS], null, i % KINDS);
+            loop.at(delays.draw(), new Hop(i % KINDS));
         }
     }
 

@@ -1,0 +1,104 @@
+package dev.anachron.engine.cluster;
+
+import dev.anachron.base.RandomStream;
+import dev.anachron.client.Client;
+import dev.anachron.client.ClientContext;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.client.SessionClient;
+import dev.anachron.engine.process.ProcessContext;
+import dev.anachron.engine.process.Processes;
+import dev.anachron.engine.process.SimProcess;
+import dev.anachron.engine.recording.HistoryRecorder;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.ClockError;
+import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.scenario.Setup.Work;
+import dev.anachron.spi.Service;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.workload.Recipe;
+import dev.anachron.workload.Values;
+import dev.anachron.workload.Workload;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Starts the clients of a run, and gives them their script. */
+public final class Clients {
+    private final Setup setup;
+    private final Processes processes;
+    private final ProcessContext shared;
+    private final HistoryRecorder history;
+    private final Values values = new Values();
+
+    /** How clients use each shard, by its name. */
+    private final Map<String, Service> services = new LinkedHashMap<>();
+
+    public Clients(
+            Setup setup, Processes processes, ProcessContext shared, HistoryRecorder history) {
+        this.setup = setup;
+        this.processes = processes;
+        this.shared = shared;
+        this.history = history;
+        Setup.Cluster cluster = setup.cluster();
+        cluster.shards().all().forEach(shard -> services.put(shard.name(), cluster.service(shard)));
+    }
+
+    /** Clients are not measured: they answer at once, and their clocks are right. */
+    public void addProcesses() {
+        for (ClientPlan plan : setup.clients()) {
+            processes.add(plan.settings().id(), ClockError.NONE, Work.NONE, shared);
+        }
+    }
+
+    public void startAll() {
+        List<Integer> numbers = ClientNumbers.of(
+                setup.clients().stream().map(client -> client.settings().id()).toList());
+        ClientLinks links = new ClientLinks(setup);
+        for (int i = 0; i < setup.clients().size(); i++) {
+            startClient(i, numbers.get(i), links);
+        }
+        for (int i = 0; i < setup.script().size(); i++) {
+            ScriptStep step = setup.script().get(i);
+            Client.ScriptStep due =
+                    new Client.ScriptStep(i, step.command(), step.level(), step.asks());
+            shared.recorder().causedBy(TraceEvent.NO_INPUT);
+            processes.get(step.client()).timers.arm(due, step.atNanos());
+        }
+    }
+
+    private void startClient(int index, int number, ClientLinks links) {
+        ClientPlan plan = setup.clients().get(index);
+        ClientSettings settings = plan.settings().endingBy(setup.finalReads().healNanos());
+        Workload workload = plan.workload() == null
+                ? null
+                : plan.workload().factory().apply(plan.workloadSettings(), number);
+        if (workload != null) {
+            workload.share(values);
+        }
+        RandomStream own = shared.random().child("client").child(settings.id().name());
+        Setup.Cluster cluster = setup.cluster();
+        SimProcess process = processes.get(settings.id());
+        ClientContext context = new ClientContext(
+                own,
+                process.clock,
+                history,
+                index,
+                setup.clients().size(),
+                cluster.shards(),
+                links.reach(plan),
+                shard -> Objects.requireNonNull(services.get(shard.name())),
+                processes::has,
+                node -> processes.get(node).life.closed);
+        process.life.start(
+                workload instanceof Recipe recipe
+                        ? new SessionClient(settings, recipe, context)
+                        : settings.insistence().open()
+                                ? new Connections(processes, shared, settings, workload, context)
+                                        .first
+                                : new Client(settings, workload, context),
+                false);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.anachron.engine.cluster;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.Statement;
+import dev.anachron.client.Client;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.process.Processes;
+import dev.anachron.engine.recording.HistoryRecorder;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.scenario.Setup;
+import dev.anachron.trace.TraceEvent;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Heals all faults, and after the wait lets clients read each changed object at each node. */
+public record FinalPhase(
+        Setup setup, Processes processes, Recorder recorder, HistoryRecorder history) {
+    public void plan(EventLoop loop, Runnable healAll) {
+        loop.at(setup.finalReads().healNanos(), "all faults end", healAll);
+        loop.at(setup.finalReads().atNanos(), "the final reads begin", this::readEverywhere);
+    }
+
+    private void readEverywhere() {
+        List<Command> reads = history.operations().stream()
+                .flatMap(one -> readsOf(one.command()))
+                .distinct()
+                .toList();
+        Shards shards = setup.cluster().shards();
+        List<ClientSettings> clients = setup.clients().stream()
+                .filter(plan -> !plan.hasSession())
+                .map(Setup.ClientPlan::settings)
+                .toList();
+        Map<NodeId, Integer> asked = new TreeMap<>();
+        int number = setup.script().size();
+        recorder.causedBy(TraceEvent.NO_INPUT);
+        for (NodeId node : setup.cluster().nodes()) {
+            // The client with the least to do, since each has one operation at a time.
+            NodeId reader = clients.stream()
+                    .filter(client -> client.sees().contains(node))
+                    .map(ClientSettings::id)
+                    .min(Comparator.comparing(id -> asked.getOrDefault(id, 0)))
+                    .orElse(null);
+            if (reader == null) {
+                continue;
+            }
+            asked.merge(reader, 1, Integer::sum);
+            for (Command command : reads) {
+                if (shards.routers().contains(node)
+                        || shards.of(command.key()).nodes().contains(node)) {
+                    Client.FinalRead read = new Client.FinalRead(number++, command, node);
+                    processes.get(reader).timers.arm(read, setup.finalReads().atNanos());
+                }
+            }
+        }
+    }
+
+    /** The reads of the objects that a command changes. */
+    private static Stream<Command> readsOf(Command command) {
+        if (command instanceof Command.Transaction transaction) {
+            return transaction.statements().stream()
+                    .filter(Statement::writes)
+                    .map(write ->
+                            new Command.Transaction(List.of(new Statement.Read(write.target()))));
+        } else if (command instanceof LogRequest.Send) {
+            TreeMap<String, Long> offsets = new TreeMap<>();
+            offsets.put(command.key(), 0L);
+            return Stream.of(new LogRequest.Poll(offsets));
+        }
+        boolean keepsValue = !command.readsOnly()
+                && !command.locks()
+                && !(command instanceof LogRequest || command instanceof Command.Generate);
+        return keepsValue ? Stream.of(new Command.Read(command.key())) : Stream.empty();
+    }
+}

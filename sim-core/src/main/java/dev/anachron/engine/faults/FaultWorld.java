@@ -1,0 +1,404 @@
+package dev.anachron.engine.faults;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.process.ActiveFaults;
+import dev.anachron.engine.process.Processes;
+import dev.anachron.engine.process.SimProcess;
+import dev.anachron.engine.transport.Transport;
+import dev.anachron.fault.Betrayal;
+import dev.anachron.fault.ClockHand;
+import dev.anachron.fault.DiskHand;
+import dev.anachron.fault.Fault;
+import dev.anachron.fault.Fault.Strike;
+import dev.anachron.fault.World;
+import dev.anachron.network.Envelope;
+import dev.anachron.network.Fate;
+import dev.anachron.network.LinkRule;
+import dev.anachron.spi.Administer;
+import dev.anachron.spi.Node;
+import dev.anachron.trace.FaultType;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The world as one planned fault sees it, with the number of the fault's effects. */
+public final class FaultWorld implements World {
+    private final FaultSchedule schedule;
+    private final EventLoop loop;
+    private final Processes processes;
+    private final Transport transport;
+    private final int index;
+    /** The first strike of the same planned fault. */
+    private final FaultWorld first;
+
+    private final RandomStream random;
+    private final TargetWords targets;
+
+    /** Target words that matched no node when the fault struck. */
+    private final Set<String> nobody = new LinkedHashSet<>();
+
+    private @Nullable Strike struck;
+    /** The number of its actions that are still planned. */
+    private int ahead;
+
+    private FaultType type = FaultType.OTHER;
+    private long struckAtNanos;
+    private long endedAtNanos = SimTime.NEVER;
+
+    /** The links to which its rules have applied. */
+    private final SortedSet<Run.Gripped> grips = new TreeSet<>();
+
+    FaultWorld(FaultSchedule schedule, int index, @Nullable FaultWorld first, RandomStream random) {
+        this.schedule = schedule;
+        this.loop = schedule.loop;
+        this.processes = schedule.processes;
+        this.transport = schedule.transport;
+        this.first = first == null ? this : first;
+        this.index = index;
+        this.random = random;
+        this.targets = new TargetWords(schedule.setup.cluster(), processes, random);
+    }
+
+    /** The next strike of this fault, with a number of its own. */
+    FaultWorld again(int number, int strikes) {
+        return new FaultWorld(schedule, number, first, first.random.child("strike " + strikes));
+    }
+
+    int index() {
+        return index;
+    }
+
+    FaultType type() {
+        return type;
+    }
+
+    /** From now on the target {@code it} means this node. */
+    void triggeredBy(NodeId node) {
+        targets.triggeredBy(node);
+    }
+
+    /** Whether one of these targets means the party at this moment. */
+    boolean means(List<String> words, NodeId party) {
+        for (String word : words) {
+            if (targets.resolve(word).contains(party)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void strike(Fault fault) {
+        boolean healed = loop.nowNanos() >= schedule.setup.finalReads().healNanos();
+        if (healed && !(fault instanceof UncaughtException)) {
+            return;
+        }
+        struckAtNanos = loop.nowNanos();
+        type = fault.type();
+        Strike fresh = fault.inject(this);
+        struck = fresh;
+        if (fresh.heal() == null) {
+            endedAtNanos = struckAtNanos;
+        }
+        schedule.recorder.faultChanged(index, true, type, fresh);
+    }
+
+    void heal() {
+        Strike past = struck;
+        if (past != null && past.heal() != null && !isOver()) {
+            over(past);
+            past.heal().run();
+        }
+    }
+
+    /** All processes that this fault had stopped are up again, and it has nothing else to do. */
+    void undone() {
+        Strike past = struck;
+        if (past != null && !isOver() && ahead == 0) {
+            over(past);
+        }
+    }
+
+    private void over(Strike past) {
+        endedAtNanos = loop.nowNanos();
+        schedule.recorder.faultChanged(index, false, type, past);
+    }
+
+    public boolean isOver() {
+        return endedAtNanos != SimTime.NEVER;
+    }
+
+    /** The number of the planned fault that this is a strike of. */
+    int planned() {
+        return first.index;
+    }
+
+    boolean struck() {
+        return struck != null;
+    }
+
+    private void count(String effect) {
+        schedule.recorder.faults.count(index, effect);
+    }
+
+    /** Runs an action after this time, even if the fault has ended by then. */
+    void later(long nanos, Runnable action) {
+
+        loop.at(
+                SimTime.plus(loop.nowNanos(), nanos),
+                "what fault " + index + " does later",
+                action);
+    }
+
+    Run.FaultReport report(long endNanos) {
+        Strike past = Objects.requireNonNull(struck);
+        return new Run.FaultReport(
+                struckAtNanos,
+                Math.min(endedAtNanos, endNanos),
+                past.what(),
+                past.parties(),
+                List.copyOf(nobody),
+                new TreeMap<>(schedule.recorder.faults.of(index)),
+                List.copyOf(grips),
+                index,
+                first.index,
+                type,
+                past.telling().label());
+    }
+
+    // World
+
+    @Override
+    public List<NodeId> resolve(String target) {
+        List<NodeId> meant = targets.resolve(target);
+        if (meant.isEmpty() && struck == null) {
+            nobody.add(target);
+        }
+        return meant;
+    }
+
+    @Override
+    public String beside(NodeId node, String role) {
+        return targets.beside(node, role);
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return schedule.setup.cluster().nodes();
+    }
+
+    @Override
+    public List<NodeId> parties() {
+        return processes.parties();
+    }
+
+    @Override
+    public RandomStream random() {
+        return random;
+    }
+
+    @Override
+    public void install(LinkRule rule) {
+        if (schedule.listsLinks) {
+            note(rule);
+        }
+        transport.network.install(rule, index);
+    }
+
+    private void note(LinkRule rule) {
+        List<NodeId> nodes = nodes();
+        for (NodeId party : parties()) {
+            for (NodeId node : nodes) {
+                note(rule, node, party);
+                note(rule, party, node);
+            }
+        }
+    }
+
+    private void note(LinkRule rule, NodeId from, NodeId to) {
+        LinkRule.Grip grip = rule.grip(from, to);
+        if (grip != LinkRule.Grip.NOTHING && !from.equals(to)) {
+            grips.add(new Run.Gripped(from, to, grip == LinkRule.Grip.CUT));
+        }
+    }
+
+    @Override
+    public void remove(LinkRule rule) {
+        transport.remove(rule, index);
+    }
+
+    @Override
+    public List<Envelope> inFlight() {
+        return transport.inFlight().all();
+    }
+
+    @Override
+    public void intercept(Envelope message, Fate fate) {
+        transport.inFlight().intercept(message, fate, index);
+    }
+
+    @Override
+    public void release() {
+        transport.inFlight().release(index);
+    }
+
+    @Override
+    public void crash(NodeId node) {
+        SimProcess process = processes.get(node);
+        if (process.life.isUp()) {
+            transport.closeConnections(process);
+        }
+        if (stop(process)) {
+            process.disk.crash(index, false);
+        }
+    }
+
+    @Override
+    public void powerCut(NodeId node) {
+        SimProcess process = processes.get(node);
+        stop(process); // if only the process had died, the page cache is lost now
+        process.disk.crash(index, true);
+    }
+
+    /** Stops a process; returns whether it was up. */
+    private boolean stop(SimProcess process) {
+        boolean up = process.life.isUp();
+        if (up) {
+            count("crashes");
+            List<ActiveFaults> pauses = List.of(process.life.pausedBy, process.life.pausesWithin);
+            process.life.crash(index);
+            if (type
+                    == FaultType
+                            .RESTART) { // after other crashes, this would change hashes of stored
+                // runs
+                pauses.forEach(schedule::endPauses);
+            }
+        }
+        process.life.downBy = process.life.downBy.with(index);
+        return up;
+    }
+
+    @Override
+    public DiskHand disk(NodeId node) {
+        return new FaultyDisk(this, index, processes.get(node), loop.nowNanos());
+    }
+
+    @Override
+    public void restart(NodeId node) {
+        SimProcess process = processes.get(node);
+        if (!process.life.isUp()) {
+            ActiveFaults crashes = process.life.downBy;
+            if (schedule.nodes.restart(process, index)) {
+                schedule.endCrashes(crashes);
+            }
+            if (process.life.isUp()) {
+                count("restarts");
+            }
+        }
+    }
+
+    @Override
+    public void endCrash(NodeId node) {
+        SimProcess process = processes.get(node);
+        boolean last = process.life.downBy.contains(index)
+                && process.life.downBy.without(index).isEmpty();
+        if (last) {
+            restart(node);
+        } else {
+            process.life.downBy = process.life.downBy.without(index);
+        }
+    }
+
+    @Override
+    public void install(NodeId node, String version) {
+        schedule.nodes.install(node, version);
+    }
+
+    @Override
+    public void pause(NodeId node) {
+        SimProcess process = processes.get(node);
+        if (process.life.isUp()) {
+            process.life.pause(index);
+        }
+    }
+
+    @Override
+    public void pauseWithinHandler(NodeId node) {
+        SimProcess process = processes.get(node);
+        if (process.life.isUp()) {
+            process.life.pausesWithin = process.life.pausesWithin.with(index);
+        }
+    }
+
+    @Override
+    public void slow(NodeId node, double times) {
+        processes.get(node).processor.slow(index, times);
+    }
+
+    @Override
+    public void slowNoMore(NodeId node) {
+        processes.get(node).processor.slowNoMore(index);
+    }
+
+    @Override
+    public void betray(NodeId node, Betrayal betrayal) {
+        transport.traitors.add(node, index, betrayal);
+    }
+
+    @Override
+    public void betrayNoMore(NodeId node) {
+        transport.traitors.remove(node, index);
+    }
+
+    @Override
+    public void timeout(NodeId party, String timer) {
+        if (processes.get(party).timers.timeout(timer)) {
+            count("timersFired");
+        }
+    }
+
+    @Override
+    public void resume(NodeId node) {
+        processes.get(node).life.resume(index);
+    }
+
+    @Override
+    public ClockHand clock(NodeId node) {
+        return new FaultyClock(this, processes.get(node), loop);
+    }
+
+    @Override
+    public void after(long nanos, Runnable action) {
+        ahead++;
+        later(nanos, () -> {
+            ahead--;
+            if (!isOver()) {
+                action.run();
+            }
+        });
+    }
+
+    @Override
+    public void administer(Administer instruction) {
+        if (schedule.setup.cluster().shards().routers().contains(instruction.node())) {
+            return; // a router can neither lead nor be a member
+        }
+        for (NodeId leader : resolve(beside(instruction.node(), "leader"))) {
+            SimProcess process = processes.get(leader);
+            Node node = process.life.node();
+            if (process.handlers.ask(
+                    "considering " + instruction.text(), () -> node.heeds(instruction))) {
+                count("instructionsGiven");
+            }
+            transport.deliverLocally(process, instruction);
+        }
+    }
+}

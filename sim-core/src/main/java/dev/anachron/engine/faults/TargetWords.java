@@ -1,0 +1,104 @@
+package dev.anachron.engine.faults;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.Shards;
+import dev.anachron.base.Shards.Shard;
+import dev.anachron.engine.process.Processes;
+import dev.anachron.engine.process.SimProcess;
+import dev.anachron.fault.Targets;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.spi.NodeState;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the nodes for the target words of a fault when it strikes. Random choices are drawn once.
+ */
+final class TargetWords {
+    private final Processes processes;
+    private final Cluster cluster;
+    private final RandomStream random;
+    /**
+     * By group, one random order for all words of a strike, so that the minority and the majority
+     * together are all nodes.
+     */
+    private final SortedMap<String, List<NodeId>> shuffled = new TreeMap<>();
+
+    /** The node whose event triggered the fault; null if none did. */
+    private @Nullable NodeId it;
+
+    TargetWords(Cluster cluster, Processes processes, RandomStream random) {
+        this.processes = processes;
+        this.cluster = cluster;
+        this.random = random;
+    }
+
+    void triggeredBy(NodeId node) {
+        it = node;
+    }
+
+    List<NodeId> resolve(String word) {
+        if (it != null && word.equals(Targets.IT) && !processes.has(new NodeId(word))) {
+            return List.of(it);
+        }
+        String role = Targets.role(word);
+        return role.equals(word)
+                ? resolve(word, new Shard("", cluster.nodes()))
+                : resolve(role, cluster.shards().named(Targets.shard(word)));
+    }
+
+    /** The word for a role in the shard of a node; without the shard if there is only one. */
+    String beside(NodeId node, String role) {
+        Shards shards = cluster.shards();
+        Shard own = shards.routers().contains(node) ? shards.all().get(0) : shards.of(node);
+        return shards.divided() ? Targets.of(role, own.name()) : role;
+    }
+
+    private List<NodeId> resolve(String role, Shard among) {
+        List<NodeId> nodes = among.nodes();
+        int minority = (nodes.size() - 1) / 2;
+        return switch (role) {
+            case "leader", "primary" -> leader(nodes);
+            case "followers", "backups" -> followers(nodes);
+            case "all" -> nodes;
+            case "clients" ->
+                processes.parties().stream().filter(p -> !nodes.contains(p)).toList();
+            case "one" -> shuffled(among).subList(0, 1);
+            case "minority" -> shuffled(among).subList(0, minority);
+            case "majority" -> shuffled(among).subList(minority, nodes.size());
+            default -> List.of(new NodeId(role));
+        };
+    }
+
+    private List<NodeId> shuffled(Shard among) {
+        String name = among.name();
+        RandomStream own = name.isEmpty() ? random : random.child(name);
+        return shuffled.computeIfAbsent(name, unused -> own.shuffled(among.nodes()));
+    }
+
+    private List<NodeId> leader(List<NodeId> nodes) {
+        NodeId leader = null;
+        long epoch = -1;
+        for (NodeId node : nodes) {
+            SimProcess process = processes.get(node);
+            if (process.life.isUp()) {
+                NodeState state = process.handlers.state();
+                if (state.leads() && state.epoch() > epoch) {
+                    leader = node;
+                    epoch = state.epoch();
+                }
+            }
+        }
+        return leader == null ? List.of() : List.of(leader);
+    }
+
+    private List<NodeId> followers(List<NodeId> nodes) {
+        return nodes.stream()
+                .filter(node -> processes.get(node).life.isUp()
+                        && !processes.get(node).handlers.state().leads())
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Virtual time and the queue of events. Start with {@code EventLoop}. */
+@NullMarked
+package dev.anachron.engine.loop;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Node;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The handlers whose effects are applied together: usually one. With group commit, a handler that saves opens the group to all inputs
+ * that wait when it ends. No effect leaves before the flush, since any later handler may have seen unsaved state.
+ */
+final class CommitGroup {
+    final List<Effects> handlers = new ArrayList<>();
+    private boolean open;
+
+    /** The number of waiting inputs that may still join. */
+    private int room;
+
+    /** A message among the effects of a handler. */
+    private record Slot(List<Message> messages, int index) {}
+
+    void add(Effects effects, boolean sharesFlush) {
+        handlers.add(effects);
+        open = sharesFlush;
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    boolean hasJustOpened() {
+        return open && handlers.size() == 1;
+    }
+
+    /** Keeps the effects of the latest handler until the flush. A timer that it has reset must not fire meanwhile. */
+    void hold(Timers timers, int waiting) {
+        if (hasJustOpened()) {
+            room = waiting;
+        }
+        handlers.get(handlers.size() - 1).timers.forEach(timers::cancel);
+    }
+
+    /** Returns whether one more input may join. */
+    boolean admitOrClose() {
+        open = room-- > 0;
+        return open;
+    }
+
+    void clear() {
+        handlers.clear();
+        open = false;
+    }
+
+    /** Replaces successive messages to one receiver by a single one, as far as the node can combine them. */
+    void combineMessages(Node node) {
+        Map<NodeId, Slot> latest = new LinkedHashMap<>();
+        for (Effects handler : handlers) {
+            List<Message> messages = handler.messages;
+            for (int i = 0; i < messages.size(); i++) {
+                Slot before = latest.put(handler.receivers.get(i), new Slot(messages, i));
+                Message both = before == null
+                        ? null
+                        : node.combine(before.messages.get(before.index), messages.get(i));
+                if (before != null && both != null) {
+                    before.messages.set(before.index, Effects.REMOVED);
+                    messages.set(i, both);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.engine.loop.Event;
+import dev.anachron.engine.recording.Party;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.Outbox;
+
+import java.util.Deque;
+
+/** A message: an event while it travels, and an input when it has arrived. It is then reused, so that sending creates no object. */
+public final class Delivery implements Event, Input {
+    private final Deque<Delivery> unused;
+    NodeId from;
+    private SimProcess to;
+    Message message;
+
+    /** The message's number in the order of sending. */
+    long id;
+
+    long arrivedNanos;
+
+    private Delivery(Deque<Delivery> unused, NodeId from, SimProcess to, Message message) {
+        this.unused = unused;
+        this.from = from;
+        this.to = to;
+        this.message = message;
+    }
+
+    public static Delivery of(
+            Deque<Delivery> unused, long id, NodeId from, SimProcess to, Message message) {
+        Delivery one = unused.isEmpty() ? new Delivery(unused, from, to, message) : unused.pop();
+        one.id = id;
+        one.from = from;
+        one.to = to;
+        one.message = message;
+        return one;
+    }
+
+    void recycle() {
+        unused.push(this);
+    }
+
+    @Override
+    public void happen() {
+        to.arrive(this);
+    }
+
+    @Override
+    public void begin(Party party, Recorder recorder) {
+        recorder.delivered(arrivedNanos, id, from, party, message);
+    }
+
+    @Override
+    public void handle(Node node, Outbox out) {
+        node.onMessage(from, message, out);
+    }
+
+    @Override
+    public boolean isUrgent() {
+        return message.isUrgent();
+    }
+
+    @Override
+    public String text() {
+        return to.id + " receives " + message.text() + " from " + from;
+    }
+
+    @Override
+    public String doing() {
+        return "handling " + message.text() + " from " + from;
+    }
+}

@@ -1,0 +1,177 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.engine.SimulationException;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.NodeState;
+import dev.anachron.step.NodeSteps;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the code of a node, which may throw anything, and applies what it asks for. */
+public final class Handlers {
+    private final SimProcess process;
+    private final boolean exceptionsCrash;
+    private final ProcessContext context;
+    private final EventLoop loop;
+    private final Recorder recorder;
+    private final Deque<Effects> unused;
+    private final ProcessOutbox outbox;
+
+    Handlers(
+            SimProcess process,
+            boolean exceptionsCrash,
+            ProcessContext context,
+            Deque<Effects> unused) {
+        this.process = process;
+        this.exceptionsCrash = exceptionsCrash;
+        this.context = context;
+        this.loop = context.loop();
+        this.recorder = context.recorder();
+        this.unused = unused;
+        this.outbox = new ProcessOutbox(process.id, loop, recorder.causes);
+    }
+
+    /** Returns the effects of the input's handler; null if it has crashed the node, or is a timer that was reset while it waited. */
+    @Nullable
+    Effects run(Input input) {
+        if (input instanceof Timers.Timeout due && !due.armed) {
+            return null;
+        }
+        input.begin(process.party, recorder);
+        Effects effects = unused.isEmpty() ? new Effects() : unused.pop();
+        effects.cause = recorder.cause();
+        outbox.effects = effects;
+        try {
+            input.handle(process.life.node(), outbox);
+            return effects;
+        } catch (RuntimeException e) {
+            crashOrThrow(input.doing(), e, failed(input.doing(), e));
+        } catch (AssertionError | StackOverflowError e) {
+            crashOrThrow(input.doing(), e, e);
+        } finally {
+            outbox.effects = null;
+        }
+        return null;
+    }
+
+    /** An urgent handler takes no time, and saves nothing. No step ends, since during a write the node's state is ahead of its facts. */
+    void runUrgent(Input input) {
+        Effects effects = run(input);
+        if (effects != null && !effects.saves.isEmpty()) {
+            throw new SimulationException(
+                    loop.nowNanos(),
+                    process.id + " saves while " + input.doing()
+                            + ", which does not wait for the disk");
+        } else if (effects != null) {
+            apply(effects);
+            context.supervisor().changed(process);
+        }
+    }
+
+    void apply(CommitGroup group) {
+        if (group.handlers.size() == 1) {
+            apply(group.handlers.get(0));
+        } else {
+            group.combineMessages(process.life.node());
+            context.sender().inOneBatch(() -> group.handlers.forEach(this::apply));
+        }
+        group.clear();
+    }
+
+    /** Records the saves and facts, sets the timers and sends the messages. */
+    private void apply(Effects done) {
+        recorder.causedBy(done.cause);
+        for (int i = 0; i < done.saves.size(); i++) {
+            recorder.saved(process.party, done.saves.get(i), process.disk.flushedNanos());
+        }
+        for (int i = 0; i < done.steps.size() && recorder.causes != null; i++) {
+            Effects.Step one = done.steps.get(i);
+            recorder.causes.step(
+                    loop.nowNanos(), process.id, done.cause, one.attempt(), one.step());
+        }
+        for (int i = 0; i < done.facts.size(); i++) {
+            recorder.noted(process.party, withLead(done.facts.get(i)));
+        }
+        for (int i = 0; i < done.timers.size(); i++) {
+            process.timers.setOrCancel(done.timers.get(i), done.delaysNanos[i]);
+        }
+        for (int i = 0; i < done.messages.size(); i++) {
+            if (!Effects.REMOVED.equals(done.messages.get(i))) {
+                context.sender().send(process, done.receivers.get(i), done.messages.get(i));
+            }
+        }
+        done.clear();
+        unused.push(done);
+    }
+
+    /** A role leads, too, if only the node's state says so: that is how protocols of earlier releases say it. */
+    private Fact withLead(Fact fact) {
+        if (!(fact instanceof Fact.Role role) || role.leads()) {
+            return fact;
+        }
+        NodeState state = state();
+        boolean leads =
+                state.leads() && state.role().equals(role.role()) && state.epoch() == role.epoch();
+        return leads
+                ? new Fact.Role(role.role(), role.era(), role.epoch(), true, role.kind())
+                : fact;
+    }
+
+    void checkStep() {
+        NodeSteps steps = process.party.steps();
+        try {
+            if (steps != null) {
+                steps.ended(loop.nowNanos());
+            }
+        } catch (RuntimeException e) {
+            throw failed("reporting its state", e);
+        }
+    }
+
+    /** The facts that a node notes when it starts. Nothing else that it does takes effect. */
+    public List<Fact> factsAtStart(Node node) {
+        ProcessOutbox unrecorded = new ProcessOutbox(process.id, loop, null);
+        Effects effects = new Effects();
+        unrecorded.effects = effects;
+        node.start(unrecorded);
+        return effects.facts;
+    }
+
+    public NodeState state() {
+        NodeState state = ask("reporting its state", process.life.node()::state);
+        if (state == null) {
+            throw new SimulationException(
+                    loop.nowNanos(), process.id + " reports no state: its state() is null");
+        }
+        return state;
+    }
+
+    /** Calls a node outside its handlers. An exception ends the simulation. */
+    public <T> T ask(String doing, Supplier<T> question) {
+        try {
+            return question.get();
+        } catch (RuntimeException e) {
+            throw failed(doing, e);
+        }
+    }
+
+    /** The node has thrown: it crashes if the set-up says so; otherwise the simulation ends. */
+    public <T extends Throwable> void crashOrThrow(String doing, Throwable thrown, T end) throws T {
+        if (!exceptionsCrash) {
+            throw end;
+        }
+        context.supervisor().threw(process.id, doing, thrown);
+    }
+
+    private SimulationException failed(String doing, RuntimeException e) {
+        return new SimulationException(
+                loop.nowNanos(),
+                process.id + " failed " + doing + ": " + SimulationException.reason(e),
+                e);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.spi.Request;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** The inputs that wait while a process is busy or paused, first in, first out. They are in memory, so a crash loses them. */
+final class Inbox {
+    private final Deque<Input> waiting = new ArrayDeque<>(0);
+
+    /** The timers that became due during a pause. */
+    private final List<Input> overdue = new ArrayList<>();
+
+    /** How many requests of clients may wait; 0 for any number. */
+    private final long capacity;
+
+    private int requests;
+
+    Inbox(long capacity) {
+        this.capacity = capacity;
+    }
+
+    int size() {
+        return waiting.size();
+    }
+
+    boolean hasRoomFor(Input input) {
+        return capacity == 0 || requests < capacity || !isRequest(input);
+    }
+
+    void add(Input input) {
+        waiting.add(input);
+        requests += isRequest(input) ? 1 : 0;
+    }
+
+    void addOverdue(Input timeout) {
+        overdue.add(timeout);
+    }
+
+    /** A process that wakes reads its sockets before it looks at its timers, as an event loop over epoll does. */
+    void pauseEnded() {
+        waiting.addAll(overdue);
+        overdue.clear();
+    }
+
+    Input take() {
+        Input input = waiting.remove();
+        requests -= isRequest(input) ? 1 : 0;
+        return input;
+    }
+
+    void clear() {
+        waiting.clear();
+        overdue.clear();
+        requests = 0;
+    }
+
+    private static boolean isRequest(Input input) {
+        return input instanceof Delivery delivery && delivery.message instanceof Request;
+    }
+}

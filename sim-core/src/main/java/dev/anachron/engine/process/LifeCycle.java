@@ -1,0 +1,139 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.Interval;
+import dev.anachron.engine.recording.Party;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.Outbox;
+import dev.anachron.step.NodeSteps;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A process is up, paused or down. A pause keeps everything; a crash keeps only the disk, and a restart makes a new {@link Node}. */
+public final class LifeCycle {
+    public ActiveFaults downBy = ActiveFaults.NONE;
+    public ActiveFaults pausedBy = ActiveFaults.NONE;
+
+    /** The faults that will pause it in the middle of its next handler. */
+    public ActiveFaults pausesWithin = ActiveFaults.NONE;
+
+    /** From the last crash that closed its connections until its restart. A machine without power closes none. */
+    public @Nullable Interval closed;
+
+    private final SimProcess process;
+    private final ProcessContext context;
+    private @Nullable Node node;
+    private boolean starting;
+    private boolean groupCommit;
+
+    /** The first input of a node. */
+    record Start(@Nullable NodeSteps steps) implements Input {
+        @Override
+        public void begin(Party party, Recorder recorder) {
+            recorder.causedBy(TraceEvent.NO_INPUT);
+        }
+
+        @Override
+        public void handle(Node node, Outbox out) {
+            if (steps != null) {
+                steps.started(node.consensus());
+            }
+            node.start(out);
+        }
+
+        @Override
+        public String doing() {
+            return "while it started";
+        }
+    }
+
+    LifeCycle(SimProcess process, ProcessContext context) {
+        this.process = process;
+        this.context = context;
+    }
+
+    public void start(Node fresh, boolean withGroupCommit) {
+        node = fresh;
+        groupCommit = withGroupCommit;
+        if (closed != null) {
+            closed = closed.within(new Interval(0, context.loop().nowNanos()));
+        }
+        starting = true;
+        downBy = ActiveFaults.NONE;
+        process.step(new Start(process.party.steps()));
+    }
+
+    /** Forgets everything in memory, including the unsent messages of an unfinished step. {@link ProcessDisk} says what the disk loses. */
+    public void crash(int fault) {
+        node = null;
+        downBy = downBy.with(fault);
+        pausedBy = ActiveFaults.NONE;
+        pausesWithin = ActiveFaults.NONE;
+        process.pending.clear();
+        process.processor.abort();
+        process.inbox.clear();
+        process.timers.clear();
+        context.recorder().processChanged(process.party, Change.CRASHED, fault);
+        context.supervisor().changed(process);
+    }
+
+    /** The process stops where it is, and goes on from there when it wakes. Meanwhile inputs wait in its {@link Inbox}. */
+    public void pause(int fault) {
+        if (!isPaused()) {
+            context.recorder().processChanged(process.party, Change.PAUSED, fault);
+            process.processor.pause(fault);
+        }
+        pausedBy = pausedBy.with(fault);
+        process.connections.forEach(connection -> connection.life.pause(fault));
+    }
+
+    void reachedMiddleOfHandler() {
+        pausesWithin.forEach(this::pause);
+        pausesWithin = ActiveFaults.NONE;
+    }
+
+    /** Ends one pause. The process wakes if that was the last. */
+    public void resume(int fault) {
+        process.connections.forEach(connection -> connection.life.resume(fault));
+        boolean wasPaused = isPaused();
+        pausesWithin = pausesWithin.without(fault);
+        pausedBy = pausedBy.without(fault);
+        if (wasPaused && !isPaused()) {
+            context.recorder().processChanged(process.party, Change.RESUMED, fault);
+            process.inbox.pauseEnded();
+            process.processor.resume();
+            process.takeWaiting();
+        }
+    }
+
+    /** The node's state, its disk and its facts agree again. */
+    void stepEnded() {
+        starting = false;
+        process.handlers.checkStep();
+        context.supervisor().changed(process);
+    }
+
+    public boolean isUp() {
+        return node != null;
+    }
+
+    /** Whether it has said what its disk had kept; right after a restart it has not. */
+    public boolean hasRecovered() {
+        return isUp() && !starting;
+    }
+
+    public boolean isPaused() {
+        return !pausedBy.isEmpty();
+    }
+
+    boolean commitsInGroups() {
+        return groupCommit && !starting;
+    }
+
+    /** The running node; it must be up. */
+    public Node node() {
+        return Objects.requireNonNull(node);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.spi.Message;
+
+/** What the processes of a run share. */
+public record ProcessContext(
+        EventLoop loop,
+        Recorder recorder,
+        RandomStream random,
+        Sender sender,
+        Supervisor supervisor) {
+    /** The way into the network. */
+    public interface Sender {
+        void send(SimProcess from, NodeId to, Message message);
+
+        /** Messages that are sent meanwhile to the same receiver travel together. */
+        void inOneBatch(Runnable sends);
+    }
+
+    /** Hears what becomes of processes. */
+    public interface Supervisor {
+        /** A step has ended, or the process has crashed. */
+        void changed(SimProcess process);
+
+        /** Crashes a node that has thrown an exception. */
+        void threw(NodeId node, String doing, Throwable thrown);
+
+        /** Crashes a node that cannot write, since this fault has filled its disk. */
+        void diskFull(NodeId node, int fault);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.Latency;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.recording.FaultCounters;
+import dev.anachron.scenario.Setup.Work;
+import dev.anachron.spi.Durable;
+import dev.anachron.storage.Disk;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The disk of a process. A write is under way from its handler until its step ends, and only then survives a crash. */
+public final class ProcessDisk {
+    /** Additional time for flushes, and its fault. */
+    private record Slowness(int fault, Latency more, RandomStream random) {}
+
+    public final Disk<Durable> records;
+
+    /** The faults that make its flushes wait. */
+    public ActiveFaults stalledBy = ActiveFaults.NONE;
+
+    /** The faults that make its writes fail. */
+    public ActiveFaults fullBy = ActiveFaults.NONE;
+
+    private final NodeId owner;
+    private final ProcessContext context;
+    private final FaultCounters faults;
+    private final Latency flush;
+    private final RandomStream random;
+    private final List<Slowness> slow = new ArrayList<>();
+    private long flushNanos;
+
+    /** When the latest flush began, if it stalled. */
+    private long stalledSinceNanos = SimTime.NEVER;
+
+    ProcessDisk(NodeId owner, Work work, ProcessContext context) {
+        this.owner = owner;
+        this.context = context;
+        this.faults = context.recorder().faults;
+        this.records = new Disk<>(work.flushEveryNanos(), faults);
+        this.flush = work.diskWrite();
+        this.random = context.random().child("disk").child(owner.name());
+    }
+
+    /** Begins to write; returns false if the disk is full, which crashes the node. */
+    boolean write(List<Durable> saves) {
+        if (!saves.isEmpty() && !fullBy.isEmpty()) {
+            faults.count(fullBy.last(), "writesFailed");
+            context.supervisor().diskFull(owner, fullBy.last());
+            return false;
+        }
+        for (int i = 0; i < saves.size(); i++) {
+            records.write(saves.get(i));
+        }
+        return true;
+    }
+
+    /** Whether the process must wait for writes. With {@code disk.sync} it never does: they go to the page cache. */
+    boolean needsFlush() {
+        return records.isWriting() && records.waits();
+    }
+
+    void completeWrites() {
+        records.done(context.loop().nowNanos());
+    }
+
+    /** Loses the writes that are under way. A power cut also loses the page cache. */
+    public void crash(int fault, boolean powerCut) {
+        int lost = powerCut ? records.powerCut(context.loop().nowNanos()) : records.crash();
+        faults.add(fault, "unsyncedLost", lost);
+    }
+
+    long drawFlushNanos() {
+        long nanos = flush.sampleNanos(random);
+        for (int i = 0; i < slow.size(); i++) {
+            Slowness one = slow.get(i);
+            long more = one.more.sampleNanos(one.random);
+            faults.add(one.fault, "writesSlowed", more > 0 ? 1 : 0);
+            nanos = SimTime.plus(nanos, more);
+        }
+        return nanos;
+    }
+
+    /** Notes a flush that begins at this instant; returns whether it stalls. */
+    boolean beginFlush(long atNanos, long nanos) {
+        boolean stalls = !stalledBy.isEmpty();
+        flushNanos = nanos;
+        stalledSinceNanos = stalls ? atNanos : SimTime.NEVER;
+        if (stalls) {
+            faults.count(stalledBy.last(), "writesStalled");
+        }
+        return stalls;
+    }
+
+    /** How long the flush took that has just ended. */
+    long flushedNanos() {
+        return stalledSinceNanos == SimTime.NEVER
+                ? flushNanos
+                : context.loop().nowNanos() - stalledSinceNanos;
+    }
+
+    public void slow(int fault, Latency more, RandomStream own) {
+        slow.add(new Slowness(fault, more, own));
+    }
+
+    /** Ends the effects of a fault on later writes. */
+    public void mend(int fault) {
+        slow.removeIf(one -> one.fault == fault);
+        records.mend(fault);
+        stalledBy = stalledBy.without(fault);
+        fullBy = fullBy.without(fault);
+    }
+}

@@ -1,0 +1,127 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.recording.CauseRecorder;
+import dev.anachron.spi.Durable;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.AttemptId;
+import dev.anachron.spi.internal.Journal;
+import dev.anachron.spi.internal.RuleLog;
+import dev.anachron.spi.internal.TransactionStep;
+import dev.anachron.trace.LogLine;
+import dev.anachron.trace.Reason;
+
+import org.jspecify.annotations.Nullable;
+
+/** Collects the {@link Effects} of the running handler. */
+final class ProcessOutbox implements Outbox, Journal, RuleLog {
+    /** Null between handlers. */
+    @Nullable
+    Effects effects;
+
+    private final NodeId id;
+    private final EventLoop loop;
+    private final @Nullable CauseRecorder causes;
+
+    ProcessOutbox(NodeId id, EventLoop loop, @Nullable CauseRecorder causes) {
+        this.id = id;
+        this.loop = loop;
+        this.causes = causes;
+    }
+
+    private Effects checked(@Nullable Object argument, String kind) {
+        if (effects == null) {
+            throw new IllegalStateException(
+                    "this outbox belongs to a handler that has ended, or to another node; use the one"
+                            + " that the handler is given");
+        }
+        if (argument == null) {
+            throw new IllegalArgumentException("the " + kind + " is null");
+        }
+        return effects;
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        Effects open = checked(to, "receiver of a message");
+        checked(message, "message").messages.add(message);
+        open.receivers.add(to);
+    }
+
+    @Override
+    public void setTimer(Timer timer, long delayNanos) {
+        if (delayNanos < 0) {
+            throw new IllegalArgumentException("the timer " + timer.text() + " was set for "
+                    + SimTime.span(delayNanos) + "; a delay cannot be negative");
+        }
+        checked(timer, "timer").addTimer(timer, delayNanos);
+    }
+
+    @Override
+    public void cancelTimer(Timer timer) {
+        checked(timer, "timer").addTimer(timer, Effects.CANCEL);
+    }
+
+    @Override
+    public void save(Durable durable) {
+        checked(durable, "value to save").saves.add(durable);
+    }
+
+    @Override
+    public void note(Fact fact) {
+        checked(fact, "fact").facts.add(fact);
+    }
+
+    @Override
+    public void refuses(NodeId asker, Described why) {
+        explain(Reason.Kind.REFUSES, asker, why);
+    }
+
+    @Override
+    public void waits(NodeId asker, Described what) {
+        explain(Reason.Kind.WAITS, asker, what);
+    }
+
+    @Override
+    public void log(String level, String text) {
+        checked(level, "level");
+        int cause = checked(text, "line").cause;
+        if (causes != null) {
+            causes.log(new LogLine(loop.nowNanos(), id, cause, level, text));
+        }
+    }
+
+    @Override
+    public boolean keepsLog() {
+        return causes != null;
+    }
+
+    @Override
+    public boolean keepsSteps() {
+        return keepsLog();
+    }
+
+    @Override
+    public void add(AttemptId attempt, TransactionStep step) {
+        checked(step, "step").steps.add(new Effects.Step(attempt, step));
+    }
+
+    @Override
+    public void addRule(NodeId party, String rule) {
+        explain(Reason.Kind.ACTS, party, to -> to.value(rule));
+    }
+
+    private void explain(Reason.Kind kind, NodeId asker, Described why) {
+        checked(asker, "node or client that asked");
+        int cause = checked(why, "reason").cause;
+        if (causes != null) {
+            causes.reason(loop.nowNanos(), id, cause, kind, asker, why);
+        }
+    }
+}

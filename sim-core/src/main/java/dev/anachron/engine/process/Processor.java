@@ -1,0 +1,127 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.Latency;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.scenario.Setup.Work;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lets the time of a step pass: that of its handler, and that of waiting for the flush. */
+public final class Processor {
+    /** A factor by which work takes longer, and its fault. */
+    private record Slowness(int fault, double times) {}
+
+    private final SimProcess process;
+    private final Work work;
+    private final EventLoop loop;
+    private final Recorder recorder;
+    private final RandomStream random;
+    private final List<Slowness> slow = new ArrayList<>();
+    private final Job job;
+
+    /** Runs beside the job if a fault waits for the middle of a handler. */
+    private final Job firstHalf;
+
+    Processor(SimProcess process, Work work, ProcessContext context) {
+        this.process = process;
+        this.work = work;
+        this.loop = context.loop();
+        this.recorder = context.recorder();
+        // A constant time draws nothing, and needs no stream that would be in the hash.
+        RandomStream root = context.random();
+        this.random = work.varies() ? root.child("handler").child(process.id.name()) : root;
+        this.firstHalf = new Job(process.id, loop, () -> process.life.reachedMiddleOfHandler());
+        this.job = new Job(process.id, loop, () -> {
+            process.workDone();
+            process.takeWaiting();
+        });
+    }
+
+    boolean isBusy() {
+        return job.isBusy();
+    }
+
+    /** Calls {@link SimProcess#workDone} when the time for this input has passed. */
+    void work(Input input, Effects effects, boolean flushes) {
+        if (input instanceof Delivery delivery) {
+            Latency latency = work.byType().isEmpty()
+                    ? work.handler()
+                    : work.byType().getOrDefault(delivery.message.type(), work.handler());
+            delivery.recycle();
+            takeTime(latency.sampleNanos(random), flushes);
+        } else if (input instanceof Timers.Timeout due
+                && !due.timer.isTraced()
+                && !effects.isSeen()) {
+            process.workDone(); // it took no time, since it did nothing
+        } else {
+            takeTime(work.handler().sampleNanos(random), flushes);
+        }
+    }
+
+    void awaitFlush() {
+        takeTime(0, true);
+    }
+
+    private void takeTime(long handlerNanos, boolean flushes) {
+        long drawnNanos = flushes ? process.disk.drawFlushNanos() : 0;
+        long nanos = slowed(SimTime.plus(handlerNanos, drawnNanos));
+        long flushNanos = Math.min(nanos, drawnNanos);
+        recorder.load.works(process.party.index(), nanos, flushNanos);
+        if (flushes && process.disk.beginFlush(loop.nowNanos() + nanos - flushNanos, flushNanos)) {
+            job.begin(nanos, true);
+        } else if (!process.life.pausesWithin.isEmpty()) {
+            job.begin(nanos, false);
+            if (nanos < 2) {
+                process.life.reachedMiddleOfHandler();
+            } else {
+                firstHalf.begin(nanos / 2, false);
+            }
+        } else if (nanos > 0 || process.pending.hasJustOpened()) {
+            job.begin(nanos, false); // messages of the same instant can join a group
+        } else {
+            process.workDone();
+        }
+    }
+
+    private long slowed(long nanos) {
+        long longer = nanos;
+        for (int i = 0; i < slow.size(); i++) {
+            long before = longer;
+            longer = (long) StrictMath.rint(before * slow.get(i).times); // never, at the most
+            recorder.faults.add(slow.get(i).fault, "handlersSlowed", longer > before ? 1 : 0);
+        }
+        return longer;
+    }
+
+    void abort() {
+        recorder.load.crashed(process.party.index());
+        job.abort();
+        firstHalf.abort();
+    }
+
+    void pause(int fault) {
+        recorder.faults.add(fault, "handlersInterrupted", isBusy() ? 1 : 0);
+        job.pause();
+        firstHalf.abort();
+    }
+
+    void resume() {
+        job.resume();
+    }
+
+    public void stallEnded() {
+        job.stallEnded();
+    }
+
+    public void slow(int fault, double times) {
+        slow.add(new Slowness(fault, times));
+    }
+
+    public void slowNoMore(int fault) {
+        slow.removeIf(one -> one.fault == fault);
+    }
+}

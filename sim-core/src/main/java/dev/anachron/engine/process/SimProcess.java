@@ -1,0 +1,136 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.engine.recording.FaultCounters;
+import dev.anachron.engine.recording.Party;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.scenario.Setup.Work;
+import dev.anachron.trace.Disturbance.Effect;
+
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The process of one node or client. It takes one input at a time through a {@link #step}: run the handler, save, send. Since it
+ * sends only after it has saved, no message says anything that a crash could undo.
+ */
+public final class SimProcess {
+    public final NodeId id;
+    public final Party party;
+    public final SimClock clock;
+    public final Timers timers;
+    public final Processor processor;
+    public final ProcessDisk disk;
+    public final LifeCycle life;
+    public final Handlers handlers;
+    final Inbox inbox;
+    final boolean isConnection;
+
+    /** The further connections of an open client, which pause with it and share its clock. */
+    final List<SimProcess> connections = new ArrayList<>();
+
+    /** The effects of handlers that wait for the processor or the disk. */
+    final CommitGroup pending = new CommitGroup();
+
+    private final ProcessContext context;
+    private final Recorder recorder;
+
+    SimProcess(
+            NodeId id,
+            NodeId owner,
+            SimClock clock,
+            Work work,
+            ProcessContext context,
+            Deque<Effects> unused) {
+        this.id = id;
+        this.isConnection = !id.equals(owner);
+        this.context = context;
+        this.recorder = context.recorder();
+        this.party = recorder.introduce(id);
+        this.clock = clock;
+        this.inbox = new Inbox(work.queue());
+        this.timers = new Timers(party, clock, context, this::accept);
+        this.disk = new ProcessDisk(owner, work, context);
+        this.life = new LifeCycle(this, context);
+        this.processor = new Processor(this, work, context);
+        this.handlers = new Handlers(this, work.exceptionsCrash(), context, unused);
+    }
+
+    /** A message arrives. It is lost if the process is down, or if it is one request too many. */
+    void arrive(Delivery delivery) {
+        delivery.arrivedNanos = context.loop().nowNanos();
+        if (!life.isUp()) {
+            drop(delivery, " is down", Effect.RECEIVER_DOWN, life.downBy.last());
+        } else if (!inbox.hasRoomFor(delivery)) {
+            drop(delivery, " has a full queue", Effect.QUEUE_FULL, FaultCounters.NOBODY);
+        } else {
+            accept(delivery);
+        }
+    }
+
+    /** Handles a message or a due timer now, or lets it wait. */
+    private void accept(Input input) {
+        if (life.isPaused() && input instanceof Delivery) {
+            inbox.add(input);
+            recorder.faults.count(life.pausedBy.last(), "messagesWaited");
+        } else if (life.isPaused()) {
+            inbox.addOverdue(input);
+            recorder.faults.count(life.pausedBy.last(), "timersLate");
+        } else if (disk.needsFlush() && input.isUrgent()) {
+            handlers.runUrgent(input);
+        } else if (processor.isBusy()) {
+            inbox.add(input);
+            if (input instanceof Delivery) {
+                recorder.load.queued(party.index(), inbox.size());
+            }
+        } else {
+            step(input);
+        }
+    }
+
+    /** The handler runs at once, but only collects its effects. They wait until the time for work and flush has passed. */
+    void step(Input input) {
+        Effects effects = handlers.run(input);
+        if (effects == null || !disk.write(effects.saves)) {
+            return; // the timer was cancelled, or the node has crashed
+        }
+        pending.add(effects, disk.needsFlush() && life.commitsInGroups());
+        processor.work(input, effects, disk.needsFlush() && !pending.isOpen());
+    }
+
+    /** The processor is done. The step ends, unless further handlers may share its flush. */
+    void workDone() {
+        if (pending.isOpen()) {
+            pending.hold(timers, inbox.size());
+        } else {
+            disk.completeWrites();
+            handlers.apply(pending);
+            life.stepEnded();
+        }
+    }
+
+    /** Takes waiting inputs until the process is busy or has none. */
+    void takeWaiting() {
+        while (!processor.isBusy() && (pending.isOpen() || inbox.size() > 0)) {
+            if (pending.isOpen() && !pending.admitOrClose()) {
+                processor.awaitFlush();
+            } else {
+                step(inbox.take());
+            }
+        }
+    }
+
+    private void drop(Delivery lost, String why, Effect effect, int fault) {
+        recorder.dropped(lost.id, lost.from, id, lost.message, id + why, effect, fault);
+        recorder.faults.count(fault, "messagesDropped");
+    }
+
+    /** Timers that are set go by the monotonic clock, so they move with it. */
+    public void clockChanged() {
+        recorder.clockChanged(
+                party, clock.monotonic(), clock.wall(), clock.own().uncertaintyNanos());
+        connections.forEach(SimProcess::clockChanged);
+        timers.clockChanged();
+    }
+}

@@ -1,0 +1,218 @@
+package dev.anachron.engine.process;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.SimulationException;
+import dev.anachron.engine.loop.Alarm;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.engine.recording.Party;
+import dev.anachron.engine.recording.Recorder;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.Timer;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The timers of one process, which go by its own clock. A timer that is reset for later keeps its alarm, and sets it again when it
+ * rings too early. So a timer that is reset with every message costs the queue nothing.
+ */
+public final class Timers {
+    /** More belong to an overloaded node, and are too costly to search after every handler. */
+    private static final int SEARCHED_AT_MOST = 768;
+
+    private final Party party;
+    private final SimClock clock;
+    private final EventLoop loop;
+    private final Recorder recorder;
+    private final Consumer<Input> whenDue;
+    private final Map<Timer, Timeout> timeouts = new LinkedHashMap<>();
+    private int pruneAt;
+    private long settings;
+
+    /** One timer: an event while it runs, and an input when it is due. */
+    public final class Timeout extends Alarm implements Input {
+        public final Timer timer;
+
+        /** The place of its latest setting among all of this process, from 1. */
+        public long generation;
+
+        /** Whether it is due and waits for its process. */
+        public boolean waiting;
+
+        public long localSetNanos;
+        boolean armed;
+        private long localDueNanos;
+        private long dueNanos;
+
+        /** When it would be due if no fault had changed the clock's speed since it was set. */
+        private long properlyDueNanos;
+
+        /** The input whose handler set it last. */
+        private int cause;
+
+        private Timeout(Timer timer) {
+            super(loop);
+            this.timer = timer;
+        }
+
+        public long lengthNanos() {
+            return localDueNanos - localSetNanos;
+        }
+
+        private void dueAt(long nanos) {
+            dueNanos = nanos;
+            if (nanos < atNanos()) {
+                set(nanos);
+            }
+        }
+
+        @Override
+        protected void ring() {
+            if (armed && dueNanos > loop.nowNanos()) {
+                dueAt(dueNanos);
+            } else if (armed) {
+                waiting = true;
+                whenDue.accept(this);
+            }
+        }
+
+        @Override
+        public void begin(Party party, Recorder recorder) {
+            armed = false;
+            waiting = false;
+            clock.rang(dueNanos, properlyDueNanos);
+            recorder.timerFired(dueNanos, party, timer, cause);
+        }
+
+        @Override
+        public void handle(Node node, Outbox out) {
+            node.onTimer(timer, out);
+        }
+
+        @Override
+        public boolean isUrgent() {
+            return timer.isPunctual();
+        }
+
+        @Override
+        public String text() {
+            return "the timer " + timer.text() + " of " + party.id();
+        }
+
+        @Override
+        public String doing() {
+            return "handling its timer " + timer.text();
+        }
+    }
+
+    Timers(Party party, SimClock clock, ProcessContext context, Consumer<Input> whenDue) {
+        this.party = party;
+        this.clock = clock;
+        this.loop = context.loop();
+        this.recorder = context.recorder();
+        this.whenDue = whenDue;
+    }
+
+    void setOrCancel(Timer timer, long delayNanos) {
+        long localNanos = clock.monotonicNanos();
+        if (delayNanos == Effects.CANCEL) {
+            cancel(timer);
+        } else if (localNanos == SimTime.NEVER) {
+            throw new SimulationException(
+                    loop.nowNanos(),
+                    party.id() + " sets its timer " + timer.text()
+                            + " by a clock that shows more than"
+                            + " the 292 years that virtual time can count");
+        } else {
+            arm(timer, SimTime.plus(localNanos, delayNanos));
+            recorder.timerSet(party, timer, delayNanos);
+        }
+    }
+
+    /** Sets a timer for an instant of this process's own clock. */
+    public void arm(Timer timer, long localDueNanos) {
+        Timeout one = timeouts.get(timer);
+        if (one == null || one.waiting) {
+            one = replace(timer);
+        }
+        one.generation = ++settings;
+        one.armed = true;
+        one.cause = recorder.cause();
+        one.localSetNanos = clock.monotonicNanos();
+        one.localDueNanos = localDueNanos;
+        one.dueAt(clock.trueAt(localDueNanos));
+        one.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, one.dueNanos);
+    }
+
+    /** An earlier setting that waits in the inbox stays there, disarmed. */
+    private Timeout replace(Timer timer) {
+        if (timeouts.size() > pruneAt) {
+            timeouts.values().removeIf(one -> !one.armed && one.atNanos() == SimTime.NEVER);
+            pruneAt = 2 * timeouts.size() + 8;
+        }
+        Timeout fresh = new Timeout(timer);
+        disarm(timeouts.put(timer, fresh));
+        return fresh;
+    }
+
+    void cancel(Timer timer) {
+        disarm(timeouts.get(timer));
+    }
+
+    private static void disarm(@Nullable Timeout one) {
+        if (one != null) {
+            one.armed = false;
+        }
+    }
+
+    void clear() {
+        timeouts.values().forEach(Timers::disarm);
+        timeouts.clear();
+    }
+
+    /** The timer of that name that is due first is due now; returns whether there is one. */
+    public boolean timeout(String name) {
+        Optional<Timeout> first = running()
+                .filter(one -> name.isEmpty() || (one.timer.text() + " ").startsWith(name + " "))
+                .min(Comparator.comparingLong(one -> one.dueNanos));
+        first.ifPresent(one -> {
+            one.localDueNanos = clock.monotonicNanos();
+            one.properlyDueNanos = loop.nowNanos();
+            one.dueAt(loop.nowNanos());
+        });
+        return first.isPresent();
+    }
+
+    /** The run is over: timers that a slow or frozen clock has kept from ringing are late. */
+    public void countPending() {
+        running().forEach(one -> clock.rangNot(one.dueNanos, one.properlyDueNanos));
+    }
+
+    void clockChanged() {
+        running().forEach(one -> one.dueAt(clock.trueAt(one.localDueNanos)));
+    }
+
+    /** In the order of setting. */
+    private Stream<Timeout> running() {
+        return timeouts.values().stream()
+                .filter(one -> one.armed && !one.waiting)
+                .sorted(Comparator.comparingLong(one -> one.generation));
+    }
+
+    /** The traced timer that was set for the longest time, and of several the first; null if none is known. */
+    public @Nullable Timeout longest() {
+        if (timeouts.size() > SEARCHED_AT_MOST) {
+            return null;
+        }
+        return timeouts.values().stream()
+                .filter(one -> one.armed && one.timer.isTraced())
+                .max(Comparator.comparingLong(Timeout::lengthNanos)
+                        .thenComparingLong(one -> -one.generation))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.anachron.engine.recording;
+
+import dev.anachron.storage.Disk;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Counts the effects of faults, such as {@code messagesDropped}. Faults are known by their numbers. */
+public final class FaultCounters implements Disk.Toll {
+    /** Stands for no fault. */
+    public static final int NOBODY = Disk.NOBODY;
+
+    private final List<SortedMap<String, Long>> byFault = new ArrayList<>();
+
+    @Override
+    public void count(int fault, String effect) {
+        add(fault, effect, 1);
+    }
+
+    public void add(int fault, String effect, long more) {
+        if (fault != NOBODY && more > 0) {
+            of(fault).merge(effect, more, Long::sum);
+        }
+    }
+
+    /** Records a measured effect; the greatest value is kept. */
+    public void atLeast(int fault, String effect, long value) {
+        of(fault).merge(effect, value, Math::max);
+    }
+
+    public SortedMap<String, Long> of(int fault) {
+        while (byFault.size() <= fault) {
+            byFault.add(new TreeMap<>());
+        }
+        return byFault.get(fault);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.anachron.engine.recording;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.scenario.Setup;
+import dev.anachron.trace.LoadCounts;
+import dev.anachron.workload.Workload;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the work and the queues of nodes, and the requests that clients skip. */
+public final class LoadMeter {
+    private final Setup setup;
+    private final EventLoop loop;
+    private final Map<NodeId, LoadCounts.Client> clients = new LinkedHashMap<>();
+    private final List<LoadCounts.Skipped> skipped = new ArrayList<>();
+    private final OfNode[] nodes;
+    private final Interval loaded;
+    private final Interval window;
+    private long messages;
+
+    private static final class OfNode {
+        final int[] longestQueues = new int[LoadCounts.SLICES];
+        long processorNanos;
+        long diskNanos;
+
+        /** When its latest work passes from the processor to the disk, and when it ends. */
+        long flushFromNanos;
+
+        long doneNanos;
+    }
+
+    LoadMeter(Setup setup, EventLoop loop) {
+        this.setup = setup;
+        this.loop = loop;
+        this.window = setup.measuring().window();
+        Set<NodeId> clientIds = new LinkedHashSet<>();
+        setup.clients().forEach(plan -> clientIds.add(plan.settings().id()));
+        ToLongFunction<NodeId> roundTripNanos = setup.network().topology().roundTripsOf(clientIds);
+        this.nodes =
+                setup.cluster().nodes().stream().map(node -> new OfNode()).toArray(OfNode[]::new);
+        long fromNanos = SimTime.NEVER;
+        long untilNanos = 0;
+        for (Setup.ClientPlan plan : setup.clients()) {
+            Workload workload = plan.workload() == null
+                    ? null
+                    : plan.workload().factory().apply(plan.workloadSettings(), 1);
+            Interval active = workloadTime(plan, workload);
+            clients.put(
+                    plan.settings().id(),
+                    new LoadCounts.Client(
+                            plan.settings().timeoutNanos(),
+                            active,
+                            workload != null && !workload.isSequential(),
+                            roundTripNanos.applyAsLong(plan.settings().id())));
+            if (active.nanos() > 0) {
+                fromNanos = Math.min(fromNanos, active.fromNanos());
+                untilNanos = Math.max(untilNanos, active.toNanos());
+            }
+        }
+        this.loaded = (untilNanos == 0
+                        ? new Interval(0, setup.durationNanos())
+                        : new Interval(fromNanos, untilNanos))
+                .within(setup.measuring().window());
+    }
+
+    private Interval workloadTime(Setup.ClientPlan plan, @Nullable Workload workload) {
+
+        if (workload == null || workload.needsSessions()) {
+            return new Interval(0, 0);
+        }
+        ClientSettings.Active active =
+                plan.settings().endingBy(setup.finalReads().healNanos()).active();
+        return new Interval(active.fromNanos(), active.untilNanos())
+                .within(new Interval(0, Math.min(setup.durationNanos(), workload.untilNanos())));
+    }
+
+    public void sent(long atNanos) {
+        messages += window.contains(atNanos) ? 1 : 0;
+    }
+
+    void skipped(NodeId client, Command command) {
+        skipped.add(new LoadCounts.Skipped(loop.nowNanos(), client, command));
+    }
+
+    /** A party begins work whose last part is a flush. */
+    public void works(int party, long nanos, long flushNanos) {
+        if (party < nodes.length) {
+            OfNode node = nodes[party];
+            node.flushFromNanos = SimTime.plus(loop.nowNanos(), nanos - flushNanos);
+            node.doneNanos = SimTime.plus(loop.nowNanos(), nanos);
+            countRest(node, 1);
+        }
+    }
+
+    /** The rest of its work is never done. */
+    public void crashed(int party) {
+        if (party < nodes.length) {
+            countRest(nodes[party], -1);
+            works(party, 0, 0);
+        }
+    }
+
+    private void countRest(OfNode node, int sign) {
+        node.processorNanos += sign * loaded.overlapNanos(loop.nowNanos(), node.flushFromNanos);
+        node.diskNanos += sign
+                * loaded.overlapNanos(
+                        Math.max(loop.nowNanos(), node.flushFromNanos), node.doneNanos);
+    }
+
+    public void queued(int party, int length) {
+        if (party < nodes.length && loaded.contains(loop.nowNanos())) {
+            int[] longest = nodes[party].longestQueues;
+            int slice = (int) ((loop.nowNanos() - loaded.fromNanos())
+                    / (loaded.nanos() / LoadCounts.SLICES + 1));
+            longest[slice] = Math.max(longest[slice], length);
+        }
+    }
+
+    public LoadCounts counts() {
+        List<LoadCounts.Work> work = new ArrayList<>();
+        for (int i = 0; i < nodes.length; i++) {
+            work.add(new LoadCounts.Work(
+                    setup.cluster().nodes().get(i),
+                    nodes[i].processorNanos,
+                    nodes[i].diskNanos,
+                    Arrays.stream(nodes[i].longestQueues).boxed().toList()));
+        }
+        return new LoadCounts(
+                setup.measuring(),
+                loaded.within(new Interval(0, loop.nowNanos())),
+                clients,
+                skipped,
+                work,
+                messages);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.anachron.engine.recording;
+
+import dev.anachron.engine.SimulationException;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Protocol;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceSink;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Notices messages that their authors changed after sending them, for example by a list that a node
+ * goes on using. Their receivers would learn what no network can carry. Messages of Anachron's own
+ * protocols are immutable, and are not compared.
+ */
+public final class SentAsIs implements TraceSink {
+    private static final String OURS = "dev.anachron.protocol.";
+    private static final int SHOWN = 120;
+
+    private final TraceSink next;
+    /** Those that are under way. */
+    private final SortedMap<Long, Original> sent = new TreeMap<>();
+
+    private record Original(Message message, String text) {}
+
+    private SentAsIs(TraceSink next) {
+        this.next = next;
+    }
+
+    /** Compares the messages of this protocol on their way to a sink, if it is not one of ours. */
+    public static TraceSink before(TraceSink next, Protocol protocol) {
+        return protocol.getClass().getName().startsWith(OURS) ? next : new SentAsIs(next);
+    }
+
+    @Override
+    public void take(TraceEvent event) {
+        if (event instanceof TraceEvent.Sent one) {
+            if (isForeign(one.message())) {
+                sent.put(one.id(), new Original(one.message(), one.message().text()));
+            }
+        } else if (event instanceof TraceEvent.Delivered delivered) {
+            if (!sent.isEmpty()) {
+                compare(delivered);
+            }
+        } else if (event instanceof TraceEvent.Dropped dropped) {
+            sent.remove(dropped.id());
+        }
+        next.take(event);
+    }
+
+    private static boolean isForeign(Message message) {
+        String type = message.getClass().getName();
+        return !type.startsWith(OURS) && !type.startsWith("dev.anachron.spi.");
+    }
+
+    private void compare(TraceEvent.Delivered delivered) {
+        Original original = sent.remove(delivered.id());
+        if (original == null || original.message() != delivered.message()) {
+            return; // a fault has put another one in its place
+        }
+        String now = delivered.message().text();
+        if (!original.text().equals(now)) {
+            throw new SimulationException(
+                    delivered.atNanos(),
+                    delivered.to() + " receives a message that has changed since "
+                            + delivered.from()
+                            + " sent it:\n  sent      " + begin(original.text()) + "\n  received  "
+                            + begin(now)
+                            + "\n  (a message needs copies of what its sender goes on changing, as"
+                            + " List.copyOf makes them)");
+        }
+    }
+
+    private static String begin(String text) {
+        return text.length() > SHOWN ? text.substring(0, SHOWN) + "…" : text;
+    }
+
+    @Override
+    public boolean wantsInsightsOnly() {
+        return next.wantsInsightsOnly();
+    }
+}

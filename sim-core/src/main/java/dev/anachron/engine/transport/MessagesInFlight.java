@@ -1,0 +1,74 @@
+package dev.anachron.engine.transport;
+
+import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.network.Envelope;
+import dev.anachron.network.Fate;
+import dev.anachron.network.Flight;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The messages between their last rule and their arrival. Only runs that intercept or show them pay for this list. */
+public final class MessagesInFlight {
+    private final EventLoop loop;
+    private final Transport transport;
+    private final SortedMap<Long, Arrival> arrivals = new TreeMap<>();
+
+    /** By the number of a fault, the message that it holds. */
+    private final SortedMap<Integer, Flight> held = new TreeMap<>();
+
+    private long departures;
+
+    private record Arrival(long departure, Envelope envelope, long atNanos) {}
+
+    MessagesInFlight(EventLoop loop, Transport transport) {
+        this.loop = loop;
+        this.transport = transport;
+    }
+
+    /** Schedules the arrival of a message, which an interception can still prevent. */
+    void add(Envelope envelope, long atNanos, Runnable arrive) {
+        long departure = departures++;
+        arrivals.put(departure, new Arrival(departure, envelope, atNanos));
+        loop.at(atNanos, "a message arrives", () -> {
+            if (arrivals.remove(departure) != null) {
+                arrive.run();
+            }
+        });
+    }
+
+    public List<Envelope> all() {
+        return arrivals.values().stream().map(Arrival::envelope).toList();
+    }
+
+    /** The message that a fault has intercepted and still holds; null for none. */
+    public @Nullable Envelope heldBy(int fault) {
+        Flight flight = held.get(fault);
+        return flight == null ? null : flight.envelope();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a message and its copy may be equal
+    public void intercept(Envelope envelope, Fate fate, int fault) {
+        Arrival arrival = arrivals.values().stream()
+                .filter(one -> one.envelope == envelope)
+                .findFirst()
+                .orElseThrow();
+        Flight rest = new Flight(envelope, arrival.atNanos - loop.nowNanos(), 0, false);
+        transport.record(envelope, fate, fault);
+        if (fate instanceof Fate.Duplicate twice) {
+            transport.arrives(rest.copied(twice.laterNanos()));
+            return;
+        }
+        arrivals.remove(arrival.departure);
+        if (fate instanceof Fate.Hold) {
+            held.put(fault, rest);
+        }
+    }
+
+    public void release(int fault) {
+        Flight rest = Objects.requireNonNull(held.remove(fault));
+        transport.network.pass(rest.again(loop.nowNanos()), transport);
+    }
+}
