@@ -14,7 +14,6 @@ import dev.anachron.protocol.quorum.QuorumMessage.Put;
 import dev.anachron.protocol.quorum.QuorumMessage.PutReply;
 import dev.anachron.protocol.quorum.QuorumMessage.Repair;
 import dev.anachron.protocol.quorum.Round.Phase;
-import dev.anachron.spi.AwaitedAnswers;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
@@ -22,7 +21,6 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
-import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
 import java.util.Map;
@@ -57,6 +55,7 @@ final class Coordinator {
     private final Numbers numbers;
     private final Proposer proposer;
     private final StandIns standIns;
+    private final transient Reasons reasons;
 
     /** The time that replicas have for their answers is over. */
     record ReplicasLate(Ticket ticket) implements Timer {
@@ -84,6 +83,7 @@ final class Coordinator {
         this.numbers = new Numbers(context, rules, replica);
         this.proposer = new Proposer(context, rules, acceptor, numbers, this);
         this.standIns = new StandIns(context, rules, quorums, replica, this);
+        this.reasons = new Reasons(context.self(), rules);
     }
 
     /** Describes the latest round for each client. */
@@ -135,15 +135,7 @@ final class Coordinator {
             get(round, node, out);
         }
         if (round.phase instanceof Phase.Reading) {
-            waitsForQuorum(round, out);
-        }
-    }
-
-    private void waitsForQuorum(Round round, Outbox out) {
-        if (!round.isAnswered()) {
-            out.waits(
-                    round.ticket.client(),
-                    new AwaitedAnswers(() -> round.othersNeeded(context.self()), round));
+            reasons.waitsForQuorum(round, out);
         }
     }
 
@@ -181,14 +173,7 @@ final class Coordinator {
             return;
         }
         Cell result = rules.result(round.cells.values());
-        if (rules.answer() != Rules.Answer.NEWEST && round.newest().isNewerThan(result)) {
-            String taken = rules.answer() == Rules.Answer.MAJORITY_VOTE
-                    ? "the commonest answer"
-                    : "the first answer with a value";
-            out.refuses(
-                    context.self(),
-                    to -> to.value("it took " + taken + ", not the newest version"));
-        }
+        reasons.choseResult(round, result, out);
         if (rules.repair() == Rules.Repair.BLOCKING && !result.version().equals(Version.NONE)) {
             writeBack(round, result, out);
         } else {
@@ -213,12 +198,7 @@ final class Coordinator {
         out.note(new Fact.Written(
                 version, round.request.client(), command, value, newest.changed()));
         List<NodeId> chosen = chosen(round.replicas, rules.writesTo(), need);
-        if (chosen.size() < round.replicas.size()) {
-            RuleLog.note(
-                    out,
-                    round.ticket.client(),
-                    "sent each write only to a write quorum, not to all replicas");
-        }
+        reasons.choseWriters(round, chosen, out);
         if (!chosen.contains(context.self())) {
             replica.remember(
                     version.position(), out); // a replica remembers the number with the cell
@@ -226,7 +206,7 @@ final class Coordinator {
         for (NodeId node : chosen) {
             put(round, node, cell, out);
         }
-        waitsForQuorum(round, out);
+        reasons.waitsForQuorum(round, out);
     }
 
     /**
@@ -253,7 +233,7 @@ final class Coordinator {
                 put(round, node, result, out);
             }
         }
-        waitsForQuorum(round, out);
+        reasons.waitsForQuorum(round, out);
     }
 
     private Need beginToWrite(Round round, Cell cell) {
@@ -294,10 +274,7 @@ final class Coordinator {
         long aheadNanos = numbers.aheadNanos(answered.cell().version());
         if (aheadNanos > 0) {
             early.put(round.ticket, round);
-            out.waits(
-                    round.ticket.client(),
-                    to -> to.word(
-                            "the timestamp of the version to be past on every clock (commit wait)"));
+            reasons.waitsForClocks(round, out);
             out.setTimer(new TimeIsPast(round.ticket), aheadNanos);
         } else {
             tell(round, answered.cell(), out);

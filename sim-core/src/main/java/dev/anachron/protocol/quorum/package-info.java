@@ -2,6 +2,18 @@
  * A store without a leader: every node takes reads and writes. An object has N replicas, a read waits for R of them and a
  * write for W.
  *
+ * <p>Read in this order:
+ *
+ * <ol>
+ * <li>{@code QuorumMessage}: {@code Get}, {@code Put} and their replies.
+ * <li>{@code QuorumNode}: which part handles each message and timer.
+ * <li>{@code Replica}, which holds the versions of each object in a {@code Cell}.
+ * <li>{@code Round}: the phases of one request. A {@code Ticket} is its id, and a {@code Need} its quorum.
+ * <li>{@code Coordinator}: {@code onRequest}, {@code read}, {@code write}, {@code answer}. {@code Numbers} makes its versions.
+ * </ol>
+ *
+ * <p>{@code Rules} holds the choices that settings make. Skip the calls of {@code Reasons}, which only serve stories.
+ *
  * <table>
  * <caption>Sections of the papers, and their classes</caption>
  * <tr><td>N, R and W (Gifford, "Weighted voting for replicated data", 1979)</td><td>{@link

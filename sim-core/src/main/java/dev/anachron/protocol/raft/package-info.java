@@ -3,6 +3,23 @@
  * and John Ousterhout (2014), and Ongaro's dissertation "Consensus: Bridging Theory and Practice"
  * (2014).
  *
+ * <p>Read in this order:
+ *
+ * <ol>
+ * <li>{@code RaftMessage}: the RPCs of Figure 2.
+ * <li>{@code RaftNode}: which part handles each message and timer.
+ * <li>{@code Elections}, with the state in {@code Server} and {@code Role}.
+ * <li>{@code Replication}, with the leader's side in {@code Broadcasts}.
+ * <li>{@code Commands} and {@code Reads}: how clients get their answers.
+ * </ol>
+ *
+ * <p>Keep {@code Rules} open beside them. A call of {@code rules} applies one rule of the paper, which a scenario can
+ * break with a {@code Bug}; in correct Raft, every {@code has(bug)} is false. Skip the calls of {@code Reasons} and
+ * {@code Shortcuts}, which only serve stories.
+ *
+ * <p>{@code transient} marks a field that the command {@code explore} leaves out when it compares states. It does not
+ * mean the paper's "volatile": a crash loses every field, and {@code RaftDurable} lists what is on the disk.
+ *
  * <table>
  * <caption>From the sections of the paper to the classes</caption>
  * <tr><td>Figure 2, State</td><td>{@link dev.anachron.protocol.raft.Server}, {@link
