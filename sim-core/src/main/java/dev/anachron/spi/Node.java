@@ -29,6 +29,11 @@ public interface Node {
         return null;
     }
 
+    /** What it does while its disk flushes; null if it only waits. Asked for once, when its start is on the disk. */
+    default @Nullable ParallelFlush parallelFlush() {
+        return null;
+    }
+
     /** Whether it gets {@link ConnectionClosed} when a process crashes that has sent it something. */
     default boolean watchesConnections() {
         return false;
