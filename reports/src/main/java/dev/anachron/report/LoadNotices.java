@@ -23,6 +23,8 @@ import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.ParallelFlush;
+import dev.anachron.trace.LoadCounts;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,6 +55,7 @@ public final class LoadNotices {
         return Stream.of(
                         UnspreadWrites.notice(judged),
                         overload(judged),
+                        readsBehindFlushes(judged),
                         rate(judged),
                         survivors(judged),
                         fewSamples(judged),
@@ -136,6 +139,28 @@ public final class LoadNotices {
                                 "the queue kept growing, by " + Digits.grouped(Math.round(growth))
                                         + " messages per second, so the numbers depend on the length of the run"))
                 : Optional.empty();
+    }
+
+    private static Optional<Notice> readsBehindFlushes(Judged judged) {
+        LoadCounts load = judged.dossier().load();
+        boolean offered = judged.variant()
+                .setup()
+                .cluster()
+                .protocol()
+                .settings()
+                .contains(ParallelFlush.SETTING);
+        if (!offered
+                || load.weakReads() < RequestAccount.FEWEST
+                || 2 * load.weakReadsBehindFlush() <= load.weakReads()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Notice(
+                "disk",
+                Digits.grouped(load.weakReadsBehindFlush()) + " of "
+                        + Digits.grouped(load.weakReads())
+                        + " weak reads waited for the flushes of other requests; with '"
+                        + ParallelFlush.SETTING.name()
+                        + ": true' in cluster.settings, local reads do not"));
     }
 
     /** Every client skips requests during an outage, which is no news unless the question is about load. */

@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Timer;
@@ -61,6 +62,8 @@ public final class CriticalPaths {
     /** By node and by their ends. */
     private final Map<NodeId, NavigableMap<Long, Flush>> flushes = new LinkedHashMap<>();
 
+    private Interval latestFlush = new Interval(0, 0);
+
     public CriticalPaths(ClusterTimeline timeline) {
         this.timeline = timeline;
     }
@@ -89,10 +92,9 @@ public final class CriticalPaths {
     /** Takes the next event of the trace. */
     public void take(TraceEvent event) {
         graph.add(event);
-        if (!(event instanceof Input)) {
-            doneNanos.putIfAbsent(event.cause(), event.atNanos());
-        }
+
         if (event instanceof Saved saved && saved.flushNanos() > 0) {
+            latestFlush = new Interval(saved.atNanos() - saved.flushNanos(), saved.atNanos());
             NavigableMap<Long, Flush> own =
                     flushes.computeIfAbsent(saved.node(), unused -> new TreeMap<>());
             own.putIfAbsent(
@@ -103,6 +105,15 @@ public final class CriticalPaths {
             if (own.size() > FLUSHES_AT_MOST) {
                 own.pollFirstEntry();
             }
+        }
+        if (!(event instanceof Input)) {
+            // A handler that sent a message when its flush began is done when the flush ends.
+            doneNanos.merge(
+                    event.cause(),
+                    event.atNanos(),
+                    (first, now) -> first == latestFlush.fromNanos() && now == latestFlush.toNanos()
+                            ? now
+                            : first);
         }
     }
 
@@ -130,6 +141,12 @@ public final class CriticalPaths {
                 ? own.lastEntry().getValue().totalNanos
                 : next.getValue().totalNanos
                         - Math.min(next.getValue().nanos, next.getKey() - atNanos);
+    }
+
+    private boolean isFlushing(NodeId node, long atNanos) {
+        NavigableMap<Long, Flush> own = flushes.get(node);
+        Map.Entry<Long, Flush> next = own == null ? null : own.higherEntry(atNanos);
+        return next != null && next.getKey() - next.getValue().nanos < atNanos;
     }
 
     private final class Walk {
@@ -183,7 +200,10 @@ public final class CriticalPaths {
         private void atNode(long atNanos, NodeId node, Kind flushing, Kind otherwise) {
             long fromNanos = Math.max(atNanos, sinceNanos);
             if (fromNanos < nowNanos) {
-                long diskNanos = flushedNanos(node, nowNanos) - flushedNanos(node, fromNanos);
+                // What ended in the middle of a flush has not waited for it.
+                long diskNanos = isFlushing(node, nowNanos)
+                        ? 0
+                        : flushedNanos(node, nowNanos) - flushedNanos(node, fromNanos);
                 back(
                         nowNanos - timeline.stoppedNanos(node, fromNanos, nowNanos),
                         Kind.PAUSE,

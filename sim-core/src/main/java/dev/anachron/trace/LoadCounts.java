@@ -17,6 +17,8 @@ import java.util.Map;
  * @param skipped the requests that were due while their client was busy, in the order of time
  * @param nodes the work of each node while it was loaded
  * @param messages the number of messages sent in the measuring window
+ * @param weakReads the reads below the level strong that reached a node in that window
+ * @param weakReadsBehindFlush those of them that had to wait for a flush
  */
 public record LoadCounts(
         Measuring measuring,
@@ -25,7 +27,9 @@ public record LoadCounts(
         Map<NodeId, Client> clients,
         List<Skipped> skipped,
         List<Work> nodes,
-        long messages) {
+        long messages,
+        long weakReads,
+        long weakReadsBehindFlush) {
     /** For a history without a run. */
     public static final LoadCounts NONE = new LoadCounts(
             Measuring.WHOLE_RUN,
@@ -33,6 +37,8 @@ public record LoadCounts(
             Collections.emptyMap(),
             List.of(),
             List.of(),
+            0,
+            0,
             0);
 
     /** The loaded time is divided into this many equal slices. */

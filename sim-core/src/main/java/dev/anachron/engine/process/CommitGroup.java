@@ -45,9 +45,12 @@ final class CommitGroup {
     }
 
     /** Returns whether one more input may join. */
-    boolean admitOrClose() {
-        open = room-- > 0;
-        return open;
+    boolean admit() {
+        return room-- > 0;
+    }
+
+    void close() {
+        open = false;
     }
 
     void clear() {
@@ -57,10 +60,16 @@ final class CommitGroup {
 
     /** Replaces successive messages to one receiver by a single one, as far as the node can combine them. */
     void combineMessages(Node node) {
+        if (handlers.size() == 1) {
+            return;
+        }
         Map<NodeId, Slot> latest = new LinkedHashMap<>();
         for (Effects handler : handlers) {
             List<Message> messages = handler.messages;
             for (int i = 0; i < messages.size(); i++) {
+                if (Effects.REMOVED.equals(messages.get(i))) {
+                    continue;
+                }
                 Slot before = latest.put(handler.receivers.get(i), new Slot(messages, i));
                 Message both = before == null
                         ? null

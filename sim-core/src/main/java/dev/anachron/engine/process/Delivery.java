@@ -7,8 +7,9 @@ import dev.anachron.engine.recording.Recorder;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.Outbox;
-
+import dev.anachron.spi.ParallelFlush;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /** A message: an event while it travels, and an input when it has arrived. It is then reused, so that sending creates no object. */
 public final class Delivery implements Event, Input {
@@ -22,6 +23,10 @@ public final class Delivery implements Event, Input {
 
     long arrivedNanos;
 
+    /** Handles it in place of the node, if it overtakes a flush. */
+    @Nullable
+    ParallelFlush handler;
+
     private Delivery(Deque<Delivery> unused, NodeId from, SimProcess to, Message message) {
         this.unused = unused;
         this.from = from;
@@ -33,6 +38,7 @@ public final class Delivery implements Event, Input {
             Deque<Delivery> unused, long id, NodeId from, SimProcess to, Message message) {
         Delivery one = unused.isEmpty() ? new Delivery(unused, from, to, message) : unused.pop();
         one.id = id;
+        one.handler = null;
         one.from = from;
         one.to = to;
         one.message = message;
@@ -55,7 +61,11 @@ public final class Delivery implements Event, Input {
 
     @Override
     public void handle(Node node, Outbox out) {
-        node.onMessage(from, message, out);
+        if (handler == null) {
+            node.onMessage(from, message, out);
+        } else {
+            handler.onMessage(from, message, out);
+        }
     }
 
     @Override

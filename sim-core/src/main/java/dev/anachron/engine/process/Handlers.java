@@ -1,14 +1,19 @@
 package dev.anachron.engine.process;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeState;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.step.NodeSteps;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,16 +66,46 @@ public final class Handlers {
 
     /** An urgent handler takes no time, and saves nothing. No step ends, since during a write the node's state is ahead of its facts. */
     void runUrgent(Input input) {
+        Effects effects = runWithoutSaves(input);
+        if (effects != null) {
+            apply(effects);
+            context.supervisor().changed(process);
+        }
+    }
+
+    @Nullable
+    Effects runWithoutSaves(Input input) {
         Effects effects = run(input);
         if (effects != null && !effects.saves.isEmpty()) {
             throw new SimulationException(
                     loop.nowNanos(),
                     process.id + " saves while " + input.doing()
                             + ", which does not wait for the disk");
-        } else if (effects != null) {
-            apply(effects);
-            context.supervisor().changed(process);
         }
+        return effects;
+    }
+
+    /** Sends the messages that need not wait for the flush, as far as each receiver's order allows. */
+    void sendEarly(CommitGroup group, ParallelFlush node) {
+        group.combineMessages(process.life.node());
+        Set<NodeId> waiting = new LinkedHashSet<>();
+        context.sender()
+                .inOneBatch(() -> group.handlers.forEach(held -> {
+                    recorder.causedBy(held.cause);
+                    for (int i = 0; i < held.messages.size(); i++) {
+                        NodeId to = held.receivers.get(i);
+                        Message message = held.messages.get(i);
+                        if (Effects.REMOVED.equals(message) || waiting.contains(to)) {
+                            continue;
+                        }
+                        if (ask("during a flush", () -> node.sendsEarly(message))) {
+                            context.sender()
+                                    .send(process, to, held.messages.set(i, Effects.REMOVED));
+                        } else {
+                            waiting.add(to);
+                        }
+                    }
+                }));
     }
 
     void apply(CommitGroup group) {
@@ -84,7 +119,7 @@ public final class Handlers {
     }
 
     /** Records the saves and facts, sets the timers and sends the messages. */
-    private void apply(Effects done) {
+    void apply(Effects done) {
         recorder.causedBy(done.cause);
         for (int i = 0; i < done.saves.size(); i++) {
             recorder.saved(process.party, done.saves.get(i), process.disk.flushedNanos());
@@ -122,9 +157,12 @@ public final class Handlers {
                 : fact;
     }
 
-    void checkStep() {
+    void stepEnded() {
         NodeSteps steps = process.party.steps();
         try {
+            if (process.background != null) {
+                process.background.node.flushed();
+            }
             if (steps != null) {
                 steps.ended(loop.nowNanos());
             }

@@ -1,15 +1,19 @@
 package dev.anachron.engine.process;
 
 import dev.anachron.spi.Request;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The inputs that wait while a process is busy or paused, first in, first out. They are in memory, so a crash loses them. */
 final class Inbox {
     private final Deque<Input> waiting = new ArrayDeque<>(0);
+
+    /** Older inputs that {@link #takeFirst} has passed, so that it never searches them again. */
+    private final Deque<Input> passed = new ArrayDeque<>(0);
 
     /** The timers that became due during a pause. */
     private final List<Input> overdue = new ArrayList<>();
@@ -24,7 +28,7 @@ final class Inbox {
     }
 
     int size() {
-        return waiting.size();
+        return passed.size() + waiting.size();
     }
 
     boolean hasRoomFor(Input input) {
@@ -47,13 +51,26 @@ final class Inbox {
     }
 
     Input take() {
-        Input input = waiting.remove();
+        return taken(passed.isEmpty() ? waiting.remove() : passed.remove());
+    }
+
+    /** Takes an input out of turn; null if none is wanted. */
+    @Nullable
+    Input takeFirst(Predicate<Input> wanted) {
+        while (!waiting.isEmpty() && !wanted.test(waiting.element())) {
+            passed.add(waiting.remove());
+        }
+        return waiting.isEmpty() ? null : taken(waiting.remove());
+    }
+
+    private Input taken(Input input) {
         requests -= isRequest(input) ? 1 : 0;
         return input;
     }
 
     void clear() {
         waiting.clear();
+        passed.clear();
         overdue.clear();
         requests = 0;
     }

@@ -5,6 +5,7 @@ import dev.anachron.engine.recording.Party;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.step.NodeSteps;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
@@ -73,6 +74,7 @@ public final class LifeCycle {
         pausesWithin = ActiveFaults.NONE;
         process.pending.clear();
         process.processor.abort();
+        process.background = null;
         process.inbox.clear();
         process.timers.clear();
         context.recorder().processChanged(process.party, Change.CRASHED, fault);
@@ -110,8 +112,15 @@ public final class LifeCycle {
 
     /** The node's state, its disk and its facts agree again. */
     void stepEnded() {
+        if (starting) {
+            ParallelFlush parallel =
+                    process.handlers.ask("while it started", node()::parallelFlush);
+            process.background = parallel == null
+                    ? null
+                    : new BackgroundFlush(parallel, process, context.loop());
+        }
         starting = false;
-        process.handlers.checkStep();
+        process.handlers.stepEnded();
         context.supervisor().changed(process);
     }
 

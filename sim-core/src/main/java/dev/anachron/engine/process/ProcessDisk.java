@@ -33,8 +33,8 @@ public final class ProcessDisk {
     private final List<Slowness> slow = new ArrayList<>();
     private long flushNanos;
 
-    /** When the latest flush began, if it stalled. */
-    private long stalledSinceNanos = SimTime.NEVER;
+    /** When the latest flush began, if its length was not known then. */
+    private long flushSinceNanos = SimTime.NEVER;
 
     ProcessDisk(NodeId owner, Work work, ProcessContext context) {
         this.owner = owner;
@@ -85,10 +85,10 @@ public final class ProcessDisk {
     }
 
     /** Notes a flush that begins at this instant; returns whether it stalls. */
-    boolean beginFlush(long atNanos, long nanos) {
+    boolean beginFlush(long atNanos, long nanos, boolean inBackground) {
         boolean stalls = !stalledBy.isEmpty();
         flushNanos = nanos;
-        stalledSinceNanos = stalls ? atNanos : SimTime.NEVER;
+        flushSinceNanos = stalls || inBackground ? atNanos : SimTime.NEVER;
         if (stalls) {
             faults.count(stalledBy.last(), "writesStalled");
         }
@@ -97,9 +97,9 @@ public final class ProcessDisk {
 
     /** How long the flush took that has just ended. */
     long flushedNanos() {
-        return stalledSinceNanos == SimTime.NEVER
+        return flushSinceNanos == SimTime.NEVER
                 ? flushNanos
-                : context.loop().nowNanos() - stalledSinceNanos;
+                : context.loop().nowNanos() - flushSinceNanos;
     }
 
     public void slow(int fault, Latency more, RandomStream own) {

@@ -66,12 +66,25 @@ public final class Processor {
         takeTime(0, true);
     }
 
+    /** Lets another job take the time of a flush. */
+    void startFlush(Job flush) {
+        long nanos = slowed(process.disk.drawFlushNanos());
+        recorder.load.works(process.party.index(), nanos, nanos);
+        flush.begin(nanos, process.disk.beginFlush(loop.nowNanos(), nanos, true));
+    }
+
+    private List<Job> jobs() {
+        return process.background == null ? List.of(job) : List.of(job, process.background.job);
+    }
+
     private void takeTime(long handlerNanos, boolean flushes) {
         long drawnNanos = flushes ? process.disk.drawFlushNanos() : 0;
         long nanos = slowed(SimTime.plus(handlerNanos, drawnNanos));
         long flushNanos = Math.min(nanos, drawnNanos);
         recorder.load.works(process.party.index(), nanos, flushNanos);
-        if (flushes && process.disk.beginFlush(loop.nowNanos() + nanos - flushNanos, flushNanos)) {
+        if (flushes
+                && process.disk.beginFlush(
+                        loop.nowNanos() + nanos - flushNanos, flushNanos, false)) {
             job.begin(nanos, true);
         } else if (!process.life.pausesWithin.isEmpty()) {
             job.begin(nanos, false);
@@ -99,22 +112,23 @@ public final class Processor {
 
     void abort() {
         recorder.load.crashed(process.party.index());
-        job.abort();
+        jobs().forEach(Job::abort);
         firstHalf.abort();
     }
 
     void pause(int fault) {
-        recorder.faults.add(fault, "handlersInterrupted", isBusy() ? 1 : 0);
-        job.pause();
+        recorder.faults.add(
+                fault, "handlersInterrupted", isBusy() || process.disk.needsFlush() ? 1 : 0);
+        jobs().forEach(Job::pause);
         firstHalf.abort();
     }
 
     void resume() {
-        job.resume();
+        jobs().forEach(Job::resume);
     }
 
     public void stallEnded() {
-        job.stallEnded();
+        jobs().forEach(Job::stallEnded);
     }
 
     public void slow(int fault, double times) {

@@ -6,14 +6,15 @@ import dev.anachron.engine.recording.Party;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.scenario.Setup.Work;
 import dev.anachron.trace.Disturbance.Effect;
-
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The process of one node or client. It takes one input at a time through a {@link #step}: run the handler, save, send. Since it
- * sends only after it has saved, no message says anything that a crash could undo.
+ * sends only after it has saved, no message says anything that a crash could undo. Only a node with a {@link BackgroundFlush}
+ * makes exceptions.
  */
 public final class SimProcess {
     public final NodeId id;
@@ -32,6 +33,10 @@ public final class SimProcess {
 
     /** The effects of handlers that wait for the processor or the disk. */
     final CommitGroup pending = new CommitGroup();
+
+    /** Null if the processor waits for each flush. */
+    @Nullable
+    BackgroundFlush background;
 
     private final ProcessContext context;
     private final Recorder recorder;
@@ -65,6 +70,7 @@ public final class SimProcess {
         } else if (!inbox.hasRoomFor(delivery)) {
             drop(delivery, " has a full queue", Effect.QUEUE_FULL, FaultCounters.NOBODY);
         } else {
+            recorder.load.arrived(party, delivery.message, background == null);
             accept(delivery);
         }
     }
@@ -79,11 +85,12 @@ public final class SimProcess {
             recorder.faults.count(life.pausedBy.last(), "timersLate");
         } else if (disk.needsFlush() && input.isUrgent()) {
             handlers.runUrgent(input);
-        } else if (processor.isBusy()) {
+        } else if (processor.isBusy() || disk.needsFlush()) {
             inbox.add(input);
             if (input instanceof Delivery) {
                 recorder.load.queued(party.index(), inbox.size());
             }
+            takeWaiting();
         } else {
             step(input);
         }
@@ -91,33 +98,59 @@ public final class SimProcess {
 
     /** The handler runs at once, but only collects its effects. They wait until the time for work and flush has passed. */
     void step(Input input) {
+        if (background != null && background.overtakes(input)) {
+            background.serve(input);
+            return;
+        }
         Effects effects = handlers.run(input);
         if (effects == null || !disk.write(effects.saves)) {
             return; // the timer was cancelled, or the node has crashed
         }
-        pending.add(effects, disk.needsFlush() && life.commitsInGroups());
+        pending.add(effects, disk.needsFlush() && (life.commitsInGroups() || background != null));
         processor.work(input, effects, disk.needsFlush() && !pending.isOpen());
     }
 
     /** The processor is done. The step ends, unless further handlers may share its flush. */
     void workDone() {
-        if (pending.isOpen()) {
-            pending.hold(timers, inbox.size());
-        } else {
-            disk.completeWrites();
-            handlers.apply(pending);
-            life.stepEnded();
+        if (background != null && background.answer()) {
+            return;
         }
+        if (pending.isOpen()) {
+            pending.hold(timers, life.commitsInGroups() ? inbox.size() : 0);
+        } else {
+            endStep();
+        }
+    }
+
+    /** Saves, and then sends. */
+    void endStep() {
+        disk.completeWrites();
+        handlers.apply(pending);
+        life.stepEnded();
     }
 
     /** Takes waiting inputs until the process is busy or has none. */
     void takeWaiting() {
-        while (!processor.isBusy() && (pending.isOpen() || inbox.size() > 0)) {
-            if (pending.isOpen() && !pending.admitOrClose()) {
-                processor.awaitFlush();
-            } else {
+        boolean more = true;
+        while (more && !processor.isBusy()) {
+            if (background != null && background.isUnderWay()) {
+                more = background.advance();
+            } else if (pending.isOpen() ? pending.admit() : inbox.size() > 0) {
                 step(inbox.take());
+            } else if (pending.isOpen()) {
+                flushGroup();
+            } else {
+                more = false;
             }
+        }
+    }
+
+    private void flushGroup() {
+        pending.close();
+        if (background == null) {
+            processor.awaitFlush();
+        } else {
+            background.begin();
         }
     }
 

@@ -7,6 +7,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.workload.Workload;
 import java.util.ArrayList;
@@ -29,16 +32,17 @@ public final class LoadMeter {
     private final Interval loaded;
     private final Interval window;
     private long messages;
+    private long weakReads;
+    private long weakReadsBehindFlush;
 
     private static final class OfNode {
         final int[] longestQueues = new int[LoadCounts.SLICES];
         long processorNanos;
         long diskNanos;
 
-        /** When its latest work passes from the processor to the disk, and when it ends. */
+        long busyUntilNanos;
         long flushFromNanos;
-
-        long doneNanos;
+        long flushUntilNanos;
     }
 
     LoadMeter(Setup setup, EventLoop loop) {
@@ -98,25 +102,41 @@ public final class LoadMeter {
     public void works(int party, long nanos, long flushNanos) {
         if (party < nodes.length) {
             OfNode node = nodes[party];
-            node.flushFromNanos = SimTime.plus(loop.nowNanos(), nanos - flushNanos);
-            node.doneNanos = SimTime.plus(loop.nowNanos(), nanos);
-            countRest(node, 1);
+            node.busyUntilNanos = SimTime.plus(loop.nowNanos(), nanos - flushNanos);
+            node.processorNanos += loaded.overlapNanos(loop.nowNanos(), node.busyUntilNanos);
+            if (flushNanos > 0) {
+                node.flushFromNanos = node.busyUntilNanos;
+                node.flushUntilNanos = SimTime.plus(loop.nowNanos(), nanos);
+                node.diskNanos += loaded.overlapNanos(node.flushFromNanos, node.flushUntilNanos);
+            }
         }
     }
 
     /** The rest of its work is never done. */
     public void crashed(int party) {
         if (party < nodes.length) {
-            countRest(nodes[party], -1);
-            works(party, 0, 0);
+            OfNode node = nodes[party];
+            long now = loop.nowNanos();
+            node.processorNanos -= loaded.overlapNanos(now, node.busyUntilNanos);
+            node.diskNanos -=
+                    loaded.overlapNanos(Math.max(now, node.flushFromNanos), node.flushUntilNanos);
+            node.busyUntilNanos = now;
+            node.flushUntilNanos = now;
         }
     }
 
-    private void countRest(OfNode node, int sign) {
-        node.processorNanos += sign * loaded.overlapNanos(loop.nowNanos(), node.flushFromNanos);
-        node.diskNanos += sign
-                * loaded.overlapNanos(
-                        Math.max(loop.nowNanos(), node.flushFromNanos), node.doneNanos);
+    public void arrived(Party party, Message message, boolean waitsForFlushes) {
+        if (message instanceof Request request
+                && party.isNode()
+                && request.command().readsOnly()
+                && !request.level().equals(ConsistencyLevel.STRONG)
+                && window.contains(loop.nowNanos())) {
+            weakReads++;
+            weakReadsBehindFlush +=
+                    waitsForFlushes && loop.nowNanos() < nodes[party.index()].flushUntilNanos
+                            ? 1
+                            : 0;
+        }
     }
 
     public void queued(int party, int length) {
@@ -143,6 +163,8 @@ public final class LoadMeter {
                 clients,
                 skipped,
                 work,
-                messages);
+                messages,
+                weakReads,
+                weakReadsBehindFlush);
     }
 }

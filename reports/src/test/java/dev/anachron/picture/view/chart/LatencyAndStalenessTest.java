@@ -99,6 +99,8 @@ class LatencyAndStalenessTest {
                         new LoadCounts.Client(client.timeoutNanos(), new Interval(0, 0), false, 0)),
                 skipped,
                 List.of(),
+                0,
+                0,
                 0);
         Trace trace = run.trace()
                 .with(new Aftermath(
