@@ -85,8 +85,8 @@ public interface World {
      */
     void pauseWithinHandler(NodeId node);
 
-    /** Ends this fault's pause, even if it has not begun. */
-    void resume(NodeId node);
+    /** Ends this fault's pause, even if it has not begun. Overdue timers run before or after the waiting messages. */
+    void resume(NodeId node, boolean timersFirst);
 
     /**
      * Fires the timer that is due first, out of those with this name.

@@ -119,6 +119,7 @@ final class Counterparts {
         }
         only(part(written, "delay"), "condition", List.of("by", "from", "to"));
         only(part(written, "jam"), "condition", List.of("from", "to"));
+        only(part(written, "gc"), "condition", List.of("on", "every", "pause"));
         only(part(written, "pause"), "condition", List.of("on"));
         Stream.concat(Stream.ofNullable(planned.when()), Stream.ofNullable(planned.until()))
                 .forEach(trigger -> only(

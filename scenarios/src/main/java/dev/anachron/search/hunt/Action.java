@@ -174,7 +174,12 @@ final class Action {
             case REPLAY ->
                 messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "30%"));
             case CRASH, RESTART, POWER_CUT -> form % 8 == 0 ? "all" : form % 8 == 1 ? two : target;
-            case PAUSE -> form % 3 == 0 ? TREES.map("on", target, "within", "handler") : target;
+            case PAUSE ->
+                switch (form % 3) {
+                    case 0 -> TREES.map("on", target, "within", "handler");
+                    case 1 -> TREES.map("on", target, "timers-first", "true");
+                    default -> target;
+                };
             case TIMEOUT -> form % 2 == 0 ? two : target;
             case LOSS ->
                 messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "40%"));

@@ -91,7 +91,9 @@ final class Scripting {
         List<Candidate> interrupted = new ArrayList<>();
         for (int i = 1; i <= scripted.frame().size("faults"); i++) {
             String fault = "faults." + i;
-            String paused = scripted.frame().text(fault + ".pause");
+            boolean timersFirst =
+                    !scripted.frame().text(fault + ".pause.timers-first").isEmpty();
+            String paused = scripted.frame().text(fault + (timersFirst ? ".pause.on" : ".pause"));
             for (ScriptStep step : scripted.steps()) {
                 if (Candidate.isLocked(step.command())
                         && paused.equals(step.client().name())) {

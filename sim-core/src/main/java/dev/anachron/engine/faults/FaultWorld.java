@@ -275,12 +275,7 @@ public final class FaultWorld implements World {
             count("crashes");
             List<ActiveFaults> pauses = List.of(process.life.pausedBy, process.life.pausesWithin);
             process.life.crash(index);
-            if (type
-                    == FaultType
-                            .RESTART) { // after other crashes, this would change hashes of stored
-                // runs
-                pauses.forEach(schedule::endPauses);
-            }
+            pauses.forEach(schedule::endPauses);
         }
         process.life.downBy = process.life.downBy.with(index);
         return up;
@@ -366,8 +361,8 @@ public final class FaultWorld implements World {
     }
 
     @Override
-    public void resume(NodeId node) {
-        processes.get(node).life.resume(index);
+    public void resume(NodeId node, boolean timersFirst) {
+        processes.get(node).life.resume(index, timersFirst);
     }
 
     @Override

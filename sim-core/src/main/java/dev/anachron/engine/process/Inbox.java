@@ -3,6 +3,7 @@ package dev.anachron.engine.process;
 import dev.anachron.spi.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
@@ -44,9 +45,14 @@ final class Inbox {
         overdue.add(timeout);
     }
 
-    /** A process that wakes reads its sockets before it looks at its timers, as an event loop over epoll does. */
-    void pauseEnded() {
-        waiting.addAll(overdue);
+    /** By default a process that wakes reads its sockets before it looks at its timers, as an event loop over epoll does. */
+    void pauseEnded(boolean timersFirst) {
+        if (timersFirst) {
+            Collections.reverse(overdue);
+            overdue.forEach(passed::addFirst);
+        } else {
+            waiting.addAll(overdue);
+        }
         overdue.clear();
     }
 

@@ -97,14 +97,14 @@ public final class LifeCycle {
     }
 
     /** Ends one pause. The process wakes if that was the last. */
-    public void resume(int fault) {
-        process.connections.forEach(connection -> connection.life.resume(fault));
+    public void resume(int fault, boolean timersFirst) {
+        process.connections.forEach(connection -> connection.life.resume(fault, timersFirst));
         boolean wasPaused = isPaused();
         pausesWithin = pausesWithin.without(fault);
         pausedBy = pausedBy.without(fault);
         if (wasPaused && !isPaused()) {
             context.recorder().processChanged(process.party, Change.RESUMED, fault);
-            process.inbox.pauseEnded();
+            process.inbox.pauseEnded(timersFirst);
             process.processor.resume();
             process.takeWaiting();
         }

@@ -22,7 +22,8 @@ import java.util.List;
  * @param every the time from the end of one to the next, at least a millisecond
  * @param pause the duration of each
  */
-public record Gc(List<String> targets, Latency every, Latency pause) implements Fault {
+public record Gc(List<String> targets, Latency every, Latency pause, boolean timersFirst)
+        implements Fault {
     private static final long SHORTEST_GAP_NANOS = SimTime.MILLI;
 
     public static final FaultKind KIND = new FaultKind(
@@ -34,12 +35,14 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
                             "every",
                             "1s",
                             "How long from the end of a pause to the next; 1ms where less is drawn."),
-                    Setting.latency("pause", "20ms", "How long a pause is.")),
+                    Setting.latency("pause", "20ms", "How long a pause is."),
+                    Pause.TIMERS_FIRST),
             true,
             arguments -> new Gc(
                     arguments.groups().get(0),
                     arguments.settings().latency("every"),
-                    arguments.settings().latency("pause")));
+                    arguments.settings().latency("pause"),
+                    arguments.settings().flag(Pause.TIMERS_FIRST.name())));
 
     public Gc {
         if (every.nanos() instanceof Distribution.Constant always
@@ -47,6 +50,10 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
             throw new IllegalArgumentException(
                     "a process cannot pause so often; expected 'every' of 1ms or more");
         }
+    }
+
+    public Gc(List<String> targets, Latency every, Latency pause) {
+        this(targets, every, pause, false);
     }
 
     @Override
@@ -64,8 +71,8 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
         List<NodeId> nodes = Targets.resolve(world, targets);
         nodes.forEach(node -> collect(world, node, world.random().child(node.name())));
         String what = "gc on " + Targets.text(nodes) + " (pause " + pause.text() + "; every "
-                + every.text() + ")";
-        return new Strike(what, nodes, () -> nodes.forEach(world::resume))
+                + every.text() + (timersFirst ? "; timers first" : "") + ")";
+        return new Strike(what, nodes, () -> nodes.forEach(node -> world.resume(node, timersFirst)))
                 .labelled("repeated pauses of " + FaultWords.parties(nodes) + ", each for "
                         + FaultWords.time(pause))
                 .toldByProcesses();
@@ -75,7 +82,7 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
         world.after(Math.max(SHORTEST_GAP_NANOS, every.sampleNanos(own)), () -> {
             world.pause(node);
             world.after(pause.sampleNanos(own), () -> {
-                world.resume(node);
+                world.resume(node, timersFirst);
                 collect(world, node, own);
             });
         });

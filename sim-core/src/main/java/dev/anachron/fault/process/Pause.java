@@ -16,21 +16,36 @@ import java.util.List;
  * A garbage collection that stops the process. Its messages wait, and its timers fire late.
  *
  * @param withinHandler whether it waits for the next handler and strikes in the middle of its work
+ * @param timersFirst whether overdue timers run before the messages that have waited
  */
-public record Pause(List<String> targets, boolean withinHandler) implements Fault {
+public record Pause(List<String> targets, boolean withinHandler, boolean timersFirst)
+        implements Fault {
+    static final Setting TIMERS_FIRST = Setting.flag(
+            "timers-first",
+            "false",
+            "Whether a process that wakes runs its overdue timers before the messages that have waited.");
+
     public static final FaultKind KIND = new FaultKind(
             "pause",
             "Freezes processes, as a long garbage collection does; their clocks go on.",
             FaultKind.Shape.PARTIES,
-            List.of(Setting.choice(
-                    "within",
-                    "",
-                    List.of("handler"),
-                    "Strikes when the next handler has decided, before what it decided takes"
-                            + " effect.")),
+            List.of(
+                    Setting.choice(
+                            "within",
+                            "",
+                            List.of("handler"),
+                            "Strikes when the next handler has decided, before what it decided takes"
+                                    + " effect."),
+                    TIMERS_FIRST),
             true,
-            arguments ->
-                    new Pause(arguments.groups().get(0), arguments.settings().has("within")));
+            arguments -> new Pause(
+                    arguments.groups().get(0),
+                    arguments.settings().has("within"),
+                    arguments.settings().flag(TIMERS_FIRST.name())));
+
+    public Pause(List<String> targets, boolean withinHandler) {
+        this(targets, withinHandler, false);
+    }
 
     /** A pause that begins at once. */
     public Pause(List<String> targets) {
@@ -52,9 +67,10 @@ public record Pause(List<String> targets, boolean withinHandler) implements Faul
         List<NodeId> nodes = Targets.resolve(world, targets);
         nodes.forEach(withinHandler ? world::pauseWithinHandler : world::pause);
         return new Strike(
-                        "pause " + Targets.text(nodes) + (withinHandler ? " within a handler" : ""),
+                        "pause " + Targets.text(nodes) + (withinHandler ? " within a handler" : "")
+                                + (timersFirst ? ", timers first" : ""),
                         nodes,
-                        () -> nodes.forEach(world::resume))
+                        () -> nodes.forEach(node -> world.resume(node, timersFirst)))
                 .labelled("pause of " + FaultWords.parties(nodes)
                         + (withinHandler ? " in the middle of a step" : ""))
                 .toldByProcesses();
