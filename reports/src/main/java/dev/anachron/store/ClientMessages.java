@@ -1,5 +1,8 @@
 package dev.anachron.store;
 
+import dev.anachron.spi.SessionMessage.Watch;
+import dev.anachron.spi.SessionMessage.Alive;
+import dev.anachron.spi.SessionMessage.Connect;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.VersionVector;
 import dev.anachron.spi.ConsistencyLevel;
@@ -12,21 +15,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the requests of clients and their answers field by field, because stories of outages need
- * the fields. Of all other messages only the description is stored.
+ * Stores the requests of clients, their answers and their signs of life field by field, because checkers and stories need
+ * the fields. All other messages come back as {@link Recorded}.
  */
 final class ClientMessages {
     /** The text that stands for the type of an answer that passes a router. */
     private static final String ROUTED = "Routed";
 
     private static final String REQUEST = "Request";
+    private static final String CONNECT = "Connect";
+    private static final String ALIVE = "Alive";
 
     private ClientMessages() {}
 
     static boolean isOne(Message message) {
         return message instanceof Request
                 || message instanceof Response
-                || message instanceof Routed;
+                || message instanceof Routed
+                || message instanceof Connect
+                || message instanceof Alive;
     }
 
     static void write(Message message, Encoder to) {
@@ -37,6 +44,12 @@ final class ClientMessages {
             to.out.text(ROUTED);
             to.party(routed.beyond());
             write(routed.response(), to);
+        } else if (message instanceof Connect connect) {
+            to.out.text(CONNECT);
+            write(connect, to);
+        } else if (message instanceof Alive alive) {
+            to.out.text(ALIVE);
+            to.out.text(alive.session());
         } else {
             write((Response) message, to);
         }
@@ -47,8 +60,29 @@ final class ClientMessages {
         return switch (type) {
             case REQUEST -> request(from);
             case ROUTED -> new Routed(from.in.party(), response(from.in.text(), from));
+            case CONNECT -> connect(from.in);
+            case ALIVE -> new Alive(from.in.text());
             default -> response(type, from);
         };
+    }
+
+    private static void write(Connect connect, Encoder to) {
+        to.out.text(connect.session());
+        to.version(connect.seen());
+        to.many(connect.watches(), watch -> {
+            to.out.text(watch.path());
+            to.out.one(watch.children() ? 1 : 0);
+            to.version(watch.since());
+        });
+        to.out.signed(connect.connection());
+    }
+
+    private static Connect connect(Cursor in) {
+        return new Connect(
+                in.text(),
+                in.version(),
+                in.many(() -> new Watch(in.text(), in.one() != 0, in.version())),
+                in.signed());
     }
 
     private static void write(Request request, Encoder to) {
@@ -113,8 +147,8 @@ final class ClientMessages {
             case "Redirect" -> new Response.Redirect(serial, attempt, party(from));
             case "Behind" -> new Response.Behind(serial, attempt, from.in.version());
             case "Lost" -> new Response.Lost(serial, attempt, from.in.version());
-            case "Busy" -> new Response.Busy(serial, attempt, from.in.recorded(""));
-            default -> new Response.Refused(serial, attempt, from.in.recorded(""));
+            case "Busy" -> new Response.Busy(serial, attempt, from.in.described());
+            default -> new Response.Refused(serial, attempt, from.in.described());
         };
     }
 

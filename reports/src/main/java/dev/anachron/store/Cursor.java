@@ -1,5 +1,11 @@
 package dev.anachron.store;
 
+import java.util.function.Supplier;
+import java.util.Collections;
+import java.util.ArrayList;
+import java.util.List;
+import dev.anachron.spi.Fact;
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 
@@ -73,10 +79,39 @@ final class Cursor {
         return new NodeId(text());
     }
 
-    /** Reads a description, which follows its length. */
-    Recorded recorded(String type) {
+    <T> List<T> many(Supplier<T> one) {
+        List<T> items = new ArrayList<>();
+        for (long left = signed(); left > 0; left--) {
+            items.add(one.get());
+        }
+        return Collections.unmodifiableList(items);
+    }
+
+    /** Reads bytes that follow their number. */
+    byte[] measured() {
         int length = (int) natural();
         at += length;
-        return new Recorded(type, Arrays.copyOfRange(array, at - length, at), words);
+        return Arrays.copyOfRange(array, at - length, at);
+    }
+
+    /** The counterpart of {@link Tokens#write}. */
+    Described described() {
+        return switch (one()) {
+            case Tokens.A_VALUE -> new CommandDecoder(this).value();
+            case Tokens.A_COMMAND -> new CommandDecoder(this).command(one());
+            case Tokens.OWN_COPY -> Fact.Served.OWN_COPY;
+            default -> recorded("");
+        };
+    }
+
+    /** The counterpart of {@link Tokens#record}. */
+    Recorded recorded(String heading) {
+        int has = one();
+        if ((has & Tokens.ORDER) != 0) {
+            return new Recorded.Order(heading, has, this);
+        }
+        return (has & Tokens.MEMBERS) != 0
+                ? new Recorded.Members(heading, has, this)
+                : new Recorded(heading, has, this);
     }
 }

@@ -1,23 +1,14 @@
 package dev.anachron.store;
 
 import static dev.anachron.store.Layout.*;
-import static dev.anachron.store.Layout.COMMIT_OFFSETS;
-import static dev.anachron.store.Layout.GENERATE;
-import static dev.anachron.store.Layout.LIST_OFFSETS;
-import static dev.anachron.store.Layout.POLL;
-import static dev.anachron.store.Layout.SEND;
 
-import dev.anachron.base.Action;
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
-import dev.anachron.base.LogRequest;
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.spi.Message;
@@ -31,17 +22,14 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the events that an {@link Encoder} wrote. */
 final class Decoder {
     final Cursor in;
+    private final CommandDecoder commands;
     final Recent recent = new Recent();
     private final @Nullable Version[] versions = new Version[WINDOW];
     private long nowNanos;
@@ -51,6 +39,7 @@ final class Decoder {
 
     Decoder(Cursor in) {
         this.in = in;
+        this.commands = new CommandDecoder(in);
     }
 
     TraceEvent next() {
@@ -88,7 +77,7 @@ final class Decoder {
                                 nowNanos,
                                 in.party(),
                                 Change.valueOf(in.text()),
-                                (head & KNOWN) == 0 ? null : many(() -> stored(entry())),
+                                (head & KNOWN) == 0 ? null : in.many(() -> stored(entry())),
                                 (int) in.signed());
             default ->
                 new TraceEvent.FaultChanged(
@@ -100,7 +89,7 @@ final class Decoder {
         FaultType type = FaultType.valueOf(in.text());
         String sentence = in.text();
         boolean lies = in.signed() != 0;
-        return new FaultDescription(type, many(in::party), sentence, lies, in.text());
+        return new FaultDescription(type, in.many(in::party), sentence, lies, in.text());
     }
 
     private int input() {
@@ -138,12 +127,7 @@ final class Decoder {
     }
 
     private Message content() {
-        int code = in.one();
-        if (code == Layout.OF_CLIENT) {
-            return ClientMessages.read(this);
-        }
-        Recorded message = in.recorded(in.text());
-        return code == Layout.WITH_SESSIONS ? message.reporting(many(in::text)) : message;
+        return in.one() == Layout.OF_CLIENT ? ClientMessages.read(this) : in.recorded(in.text());
     }
 
     private Sent arriving(int head) {
@@ -197,32 +181,7 @@ final class Decoder {
     }
 
     Value value() {
-        return switch (in.one()) {
-            case INT -> Value.of(in.signed());
-            case NO -> Value.of(false);
-            case YES -> Value.of(true);
-            case GRANT -> new Value.Grant(in.signed(), in.signed());
-            case ITEMS -> new Value.Items(many(this::value));
-            case SIBLINGS -> new Value.Siblings(many(this::value));
-            case TEXT -> new Value.Text(in.text());
-            case WORD -> new Value.Word(in.text());
-            case LISTING -> new Value.Listing(many(this::value));
-            case ACTIONS -> new Value.Actions(many(this::action));
-            default -> Value.nothing(in.text());
-        };
-    }
-
-    private Action action() {
-        return new Action(
-                Action.Kind.valueOf(in.text()), in.text(), value(), in.signed(), in.text());
-    }
-
-    private <T> List<T> many(Supplier<T> one) {
-        List<T> items = new ArrayList<>();
-        for (long left = in.signed(); left > 0; left--) {
-            items.add(one.get());
-        }
-        return Collections.unmodifiableList(items);
+        return commands.value();
     }
 
     private Command asked(int operation) {
@@ -240,65 +199,9 @@ final class Decoder {
         }
         int slot = Recent.slot(number);
         if (code != KNOWN_COMMAND) {
-            known[slot] = spelt(code, in.text());
+            known[slot] = commands.command(code);
         }
         return known[slot];
-    }
-
-    private Command spelt(int code, String key) {
-        return switch (code) {
-            case READ -> new Command.Read(key);
-            case WRITE -> new Command.Write(key, in.signed());
-            case FENCED_WRITE -> new Command.Write(key, in.signed(), in.signed());
-            case ACQUIRE -> new Command.Acquire(key);
-            case RELEASE -> new Command.Release(key, in.signed());
-            case DELETE -> new Command.Delete(key);
-            case INSERT -> new Command.Insert(key, value());
-            case PUT_IF_ABSENT -> new Command.PutIfAbsent(key, value());
-            case REMOVE -> new Command.Remove(key, value());
-            case ADD -> new Command.Add(key, in.signed());
-            case SILENT_ADD -> new Command.Add(key, in.signed(), false);
-            case APPEND_ITEM -> new Command.Append(key, value());
-            case ENQUEUE -> new Command.Enqueue(key, value());
-            case DEQUEUE -> new Command.Dequeue(key);
-            case GENERATE -> new Command.Generate(key);
-            case SEND -> new LogRequest.Send(key, value());
-            case POLL -> new LogRequest.Poll(offsets());
-            case COMMIT_OFFSETS -> new LogRequest.CommitOffsets(offsets());
-            case LIST_OFFSETS -> new LogRequest.ListOffsets(many(in::text));
-            case TRANSACTION -> new Command.Transaction(many(this::statement));
-            case ZNODE ->
-                new ZnodeRequest(
-                        ZnodeRequest.Verb.valueOf(in.text()), key, in.text(), in.one() != 0);
-            case WRITE_VALUE -> new Command.Write(key, value());
-            case FENCED_WRITE_VALUE -> new Command.Write(key, value(), in.signed());
-            default -> new Command.CompareAndSet(key, value(), value());
-        };
-    }
-
-    private SortedMap<String, Long> offsets() {
-        SortedMap<String, Long> offsets = new TreeMap<>();
-        for (long left = in.signed(); left > 0; left--) {
-            offsets.put(in.text(), in.signed());
-        }
-        return offsets;
-    }
-
-    private Statement statement() {
-        int code = in.one();
-        String key = in.text();
-        long number = in.signed();
-        return switch (code) {
-            case READ_LINE -> new Statement.Read(key);
-            case READ_ALL -> new Statement.ReadAll(key);
-            case WRITE_LINE -> new Statement.Write(key, number);
-            case CHANGE -> new Statement.Change(key, number);
-            case ADD_LINE -> new Statement.Add(key, number);
-            case APPEND_LINE -> new Statement.Append(key, number);
-            case AT_LEAST -> new Statement.OnlyIf(true, number);
-            case AT_MOST -> new Statement.OnlyIf(false, number);
-            default -> new Statement.Wait(number);
-        };
     }
 
     // Facts
@@ -319,7 +222,7 @@ final class Decoder {
             }
             case TRUNCATE ->
                 (head & KNOWN) != 0
-                        ? new Fact.Progress(in.party(), in.signed(), in.recorded(""), stage(head))
+                        ? new Fact.Progress(in.party(), in.signed(), in.described(), stage(head))
                         : new Fact.Truncate(in.signed());
             case COMMIT -> committed(head);
             case APPLY -> {
@@ -370,7 +273,7 @@ final class Decoder {
     }
 
     private List<Fact.Served.Heard> heard() {
-        return many(() -> new Fact.Served.Heard(in.party(), in.version()));
+        return in.many(() -> new Fact.Served.Heard(in.party(), in.version()));
     }
 
     private Fact served(int head) {
@@ -380,12 +283,12 @@ final class Decoder {
         return (head & TRUE) != 0
                 ? new Fact.Lease(
                         in.text(), in.party(), in.signed(), Fact.Lease.Change.valueOf(in.text()))
-                : new Fact.Served(in.party(), in.signed(), in.recorded(""), heard());
+                : new Fact.Served(in.party(), in.signed(), in.described(), heard());
     }
 
     private Fact event() {
         Fact.Event.Kind kind = Fact.Event.Kind.valueOf(in.text());
-        return new Fact.Event(kind, new LogicalTime(many(in::signed)));
+        return new Fact.Event(kind, new LogicalTime(in.many(in::signed)));
     }
 
     private Fact committed(int head) {
@@ -436,7 +339,7 @@ final class Decoder {
     private Described content(Version entry, int head) {
         int slot = Recent.slot(entry.position());
         if ((head & KNOWN) == 0) {
-            recent.contents[slot] = in.recorded("");
+            recent.contents[slot] = in.described();
         }
         return Objects.requireNonNull(recent.contents[slot]);
     }

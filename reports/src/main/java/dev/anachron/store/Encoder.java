@@ -28,10 +28,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes events in the format of {@link Layout}. An event takes tens of nanoseconds, and no new
- * objects.
- */
+/** Writes events in the format of {@link Layout}. */
 final class Encoder implements TraceSink {
     final Bytes out;
     final Tokens tokens;
@@ -44,7 +41,7 @@ final class Encoder implements TraceSink {
 
     Encoder(Bytes out) {
         this.out = out;
-        this.tokens = new Tokens(out);
+        this.tokens = new Tokens(out, this);
         this.facts = new FactEncoder(this);
     }
 
@@ -64,13 +61,13 @@ final class Encoder implements TraceSink {
                 out.signed(fired.atNanos() - fired.dueNanos());
             }
             party(fired.node());
-            tokens.write(fired.timer());
+            tokens.record(fired.timer());
             input(fired.number());
             cause(fired);
         } else if (event instanceof TraceEvent.Saved saved) {
             head(SAVED, 0, event);
             party(saved.node());
-            tokens.write(saved.durable());
+            tokens.record(saved.durable());
             cause(saved);
             out.signed(saved.flushNanos());
         } else if (event instanceof TraceEvent.Invoked invoked) {
@@ -191,14 +188,8 @@ final class Encoder implements TraceSink {
             ClientMessages.write(message, this);
             return;
         }
-        List<String> sessions = message.liveSessions();
-        out.text(
-                sessions.isEmpty() ? Layout.OF_NODE : Layout.WITH_SESSIONS,
-                Recorded.heading(message));
-        tokens.write(message);
-        if (!sessions.isEmpty()) {
-            many(sessions, out::text);
-        }
+        out.text(Layout.OF_NODE, Recorded.heading(message));
+        tokens.record(message);
     }
 
     private void delivered(TraceEvent.Delivered delivered) {
@@ -298,6 +289,10 @@ final class Encoder implements TraceSink {
             return;
         }
         known[slot] = command;
+        command(command);
+    }
+
+    void command(Command command) {
         if (command instanceof Command.Read) {
             out.text(READ, command.key());
         } else if (command instanceof Command.Write write) {

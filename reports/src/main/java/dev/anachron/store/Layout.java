@@ -78,8 +78,6 @@ final class Layout {
 
     static final int OF_NODE = 0;
     static final int OF_CLIENT = 1;
-    /** A message of a node, followed by the sessions that it reports to be alive. */
-    static final int WITH_SESSIONS = 2;
 
     // Commands
     static final int NO_COMMAND = 0;

@@ -1,5 +1,8 @@
 package dev.anachron.store;
 
+import dev.anachron.base.MemberList;
+import dev.anachron.base.OralMessage;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.spi.Durable;
@@ -13,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message, a timer, a saved fact or the content of an entry, as a trace stores it: its
  * description, word by word, so that its text is the original one. Two objects are equal if their
- * descriptions are.
+ * descriptions and the hash codes of the originals are, since entries may differ in fields that they do not describe.
  */
-final class Recorded implements Message, Timer, Durable {
+sealed class Recorded implements Message, Timer, Durable {
     /**
      * The prefix for the type of a message or timer that a node handles while it waits for its
      * disk.
@@ -34,27 +37,38 @@ final class Recorded implements Message, Timer, Durable {
     private final Words words;
     private final List<String> liveSessions;
 
+    final int has;
+    final long originalHash;
+    private final @Nullable String ownText;
+    private final @Nullable String ownProse;
+
     /**
-     * Creates it from tokens.
+     * Reads it.
      *
-     * @param type the type of a message; empty for others
+     * @param heading that of a message; empty for others
+     * @param has the flags of {@link Tokens} for the parts after the description
      */
-    Recorded(String type, byte[] tokens, Words words) {
-        this(type, tokens, words, List.of());
+    Recorded(String heading, int has, Cursor in) {
+        this.urgent = heading.startsWith(URGENT);
+        this.heading = heading;
+        this.type = heading.substring(urgent ? URGENT.length() : 0, endOfType(heading));
+        this.has = has;
+        this.words = in.words;
+        this.tokens = in.measured();
+        this.originalHash = (has & Tokens.HASH) == 0 ? 0 : in.signed();
+        this.ownText = (has & Tokens.TEXTS) == 0 ? null : in.text();
+        this.ownProse = (has & Tokens.TEXTS) == 0 ? null : in.text();
+        this.liveSessions = (has & Tokens.SESSIONS) == 0 ? List.of() : in.many(in::text);
     }
 
-    private Recorded(String type, byte[] tokens, Words words, List<String> liveSessions) {
-        this.urgent = type.startsWith(URGENT);
-        this.heading = type;
-        this.type = type.substring(urgent ? URGENT.length() : 0, endOfType(type));
-        this.tokens = tokens;
-        this.words = words;
-        this.liveSessions = liveSessions;
+    @Override
+    public String text() {
+        return ownText == null ? Message.super.text() : ownText;
     }
 
-    /** This message, which reports these sessions to be alive. */
-    Recorded reporting(List<String> sessions) {
-        return new Recorded(heading, tokens, words, sessions);
+    @Override
+    public String prose() {
+        return ownProse == null ? Message.super.prose() : ownProse;
     }
 
     @Override
@@ -125,7 +139,11 @@ final class Recorded implements Message, Timer, Durable {
             case Tokens.ASSIGN_TWO -> to.assign(in.text(), in.signed(), in.signed());
             case Tokens.INSTANT -> to.instant(in.signed());
             case Tokens.SPAN -> to.span(in.signed());
-            case Tokens.DESCRIBED -> to.value(in.recorded(""));
+            case Tokens.DESCRIBED -> to.value(in.described());
+            case Tokens.KEY -> to.key(in.text());
+            case Tokens.PARTY -> to.value(in.party());
+            case Tokens.ASSIGN_VALUE -> to.assign(in.text(), new CommandDecoder(in).value());
+            case Tokens.ENTRY -> to.entry(in.version(), in.described());
             case Tokens.LIST -> to.list(items(in));
             default -> throw new IllegalStateException("no token has the code " + token);
         }
@@ -134,7 +152,7 @@ final class Recorded implements Message, Timer, Durable {
     private static List<Described> items(Cursor in) {
         List<Described> items = new ArrayList<>();
         for (long left = in.natural(); left > 0; left--) {
-            items.add(in.recorded(""));
+            items.add(in.described());
         }
         return items;
     }
@@ -143,9 +161,9 @@ final class Recorded implements Message, Timer, Durable {
     public boolean equals(@Nullable Object other) {
         return other instanceof Recorded that
                 && type.equals(that.type)
-                && (words == that.words
-                        ? Arrays.equals(tokens, that.tokens)
-                        : text().equals(that.text()));
+                && originalHash == that.originalHash
+                && ((words == that.words && Arrays.equals(tokens, that.tokens))
+                        || text().equals(that.text()));
     }
 
     @Override
@@ -156,5 +174,49 @@ final class Recorded implements Message, Timer, Durable {
     @Override
     public String toString() {
         return text();
+    }
+
+    /** A stored order of a general. */
+    static final class Order extends Recorded implements OralMessage {
+        private final long instance;
+        private final List<NodeId> path;
+        private final Described plan;
+
+        Order(String heading, int has, Cursor in) {
+            super(heading, has, in);
+            this.instance = in.signed();
+            this.path = in.many(in::party);
+            this.plan = in.described();
+        }
+
+        @Override
+        public long instance() {
+            return instance;
+        }
+
+        @Override
+        public List<NodeId> path() {
+            return path;
+        }
+
+        @Override
+        public Described plan() {
+            return plan;
+        }
+    }
+
+    /** A stored entry that sets the members. */
+    static final class Members extends Recorded implements MemberList {
+        private final List<NodeId> members;
+
+        Members(String heading, int has, Cursor in) {
+            super(heading, has, in);
+            this.members = in.many(in::party);
+        }
+
+        @Override
+        public List<NodeId> members() {
+            return members;
+        }
     }
 }

@@ -1,5 +1,12 @@
 package dev.anachron.store;
 
+import dev.anachron.spi.Timer;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Fact;
+import dev.anachron.base.MemberList;
+import dev.anachron.base.OralMessage;
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -27,15 +34,104 @@ final class Tokens implements Description {
     static final int SPAN = 12;
     static final int DESCRIBED = 13;
     static final int LIST = 14;
+    static final int KEY = 15;
+    static final int PARTY = 16;
+    static final int ASSIGN_VALUE = 17;
+    static final int ENTRY = 18;
+
+    // Kinds of objects
+    static final int A_VALUE = 0;
+    static final int A_COMMAND = 1;
+    static final int OWN_COPY = 2;
+    static final int RECORDED = 3;
+
+    // Flags for the parts that follow a description
+    static final int HASH = 1;
+    static final int TEXTS = 2;
+    static final int SESSIONS = 4;
+    static final int ORDER = 8;
+    static final int MEMBERS = 16;
+
+    /** The parts that all objects of a class have. */
+    private static final ClassValue<Integer> PARTS = new ClassValue<>() {
+        @Override
+        protected Integer computeValue(Class<?> type) {
+            boolean input =
+                    Message.class.isAssignableFrom(type) || Timer.class.isAssignableFrom(type);
+            return (input ? 0 : HASH)
+                    | (overrides(type, "text") || overrides(type, "prose") ? TEXTS : 0)
+                    | (OralMessage.class.isAssignableFrom(type) ? ORDER : 0)
+                    | (MemberList.class.isAssignableFrom(type) ? MEMBERS : 0);
+        }
+    };
 
     private final Bytes out;
+    private final Encoder encoder;
 
-    Tokens(Bytes out) {
+    Tokens(Bytes out, Encoder encoder) {
         this.out = out;
+        this.encoder = encoder;
+    }
+
+    private static boolean overrides(Class<?> type, String method) {
+        try {
+            return type.getMethod(method).getDeclaringClass() != Described.class;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /** Writes any object. Values and commands keep their classes. */
+    void write(Described described) {
+        if (described instanceof Value value) {
+            out.one(A_VALUE);
+            encoder.value(value);
+        } else if (described instanceof Command command) {
+            out.one(A_COMMAND);
+            encoder.command(command);
+        } else if (Fact.Served.OWN_COPY.equals(described)) {
+            out.one(OWN_COPY);
+        } else {
+            out.one(RECORDED);
+            record(described);
+        }
+    }
+
+    /** Writes an object that comes back as a {@link Recorded}. */
+    void record(Described described) {
+        List<String> sessions =
+                described instanceof Message message ? message.liveSessions() : List.of();
+        // A file's insights are written a second time, from their copies.
+        int has = described instanceof Recorded copy
+                ? copy.has
+                : PARTS.get(described.getClass()) | (sessions.isEmpty() ? 0 : SESSIONS);
+        out.one(has);
+        description(described);
+        if ((has & HASH) != 0) {
+            out.signed(
+                    described instanceof Recorded copy
+                            ? copy.originalHash
+                            : described.hashCode() ^ described.getClass().getName().hashCode());
+        }
+        if ((has & TEXTS) != 0) {
+            out.text(described.text());
+            out.text(described.prose());
+        }
+        if ((has & SESSIONS) != 0) {
+            encoder.many(sessions, out::text);
+        }
+        if ((has & ORDER) != 0) {
+            OralMessage order = (OralMessage) described;
+            out.signed(order.instance());
+            encoder.many(order.path(), encoder::party);
+            write(order.plan());
+        } else if ((has & MEMBERS) != 0) {
+            encoder.many(((MemberList) described).members(), encoder::party);
+        }
     }
 
     /** Writes a description after its length. */
-    void write(Described described) {
+    private void description(Described described) {
         // One byte is nearly always enough for the length.
         int start = out.length;
         out.one(0);
@@ -65,6 +161,18 @@ final class Tokens implements Description {
     @Override
     public Description value(String text) {
         out.text(TEXT, text);
+        return this;
+    }
+
+    @Override
+    public Description value(NodeId party) {
+        out.text(PARTY, party.name());
+        return this;
+    }
+
+    @Override
+    public Description key(String key) {
+        out.text(KEY, key);
         return this;
     }
 
@@ -125,6 +233,13 @@ final class Tokens implements Description {
     }
 
     @Override
+    public Description assign(String key, Value value) {
+        out.text(ASSIGN_VALUE, key);
+        encoder.value(value);
+        return this;
+    }
+
+    @Override
     public Description instant(long atNanos) {
         out.signed(INSTANT, atNanos);
         return this;
@@ -140,6 +255,13 @@ final class Tokens implements Description {
     public Description value(Described other) {
         out.one(DESCRIBED);
         write(other);
+        return this;
+    }
+
+    @Override
+    public Description entry(Version version, Described content) {
+        out.signed(ENTRY, version.epoch(), version.position());
+        write(content);
         return this;
     }
 

@@ -66,21 +66,20 @@ public final class TraceStores implements AutoCloseable {
         private TraceStore memory = TraceStore.inMemory();
         private int kept;
 
-        /** Whether memory still has its part of the events in the file. */
-        private boolean partly = true;
+        /** The number of events that {@link PartlyInMemory} would keep. */
+        private long few;
 
         private @Nullable TraceFile file;
 
         @Override
         public void take(TraceEvent event) {
+            few += PartlyInMemory.keeps(event) ? 1 : 0;
             if (file != null) {
                 file.take(event);
-                keepPart(event);
             } else if (room > 0) {
                 keep(event);
             } else {
                 spill().take(event);
-                keepPart(event);
             }
         }
 
@@ -90,19 +89,8 @@ public final class TraceStores implements AutoCloseable {
             file = fresh;
             Events earlier = memory.events();
             release();
-            earlier.forEach(this::take);
+            earlier.forEach(fresh::take);
             return fresh;
-        }
-
-        private void keepPart(TraceEvent event) {
-            if (partly && PartlyInMemory.keeps(event)) {
-                partly = room > 0;
-                if (partly) {
-                    keep(event);
-                } else {
-                    release();
-                }
-            }
         }
 
         private void keep(TraceEvent event) {
@@ -123,7 +111,15 @@ public final class TraceStores implements AutoCloseable {
                 return memory.events();
             }
             file.flush();
-            return partly ? new PartlyInMemory(file, memory.events()) : file;
+            if (kept < few) {
+                release();
+                if (few > room) {
+                    return file;
+                }
+                // They are read back, since an original does not equal its copy in the file.
+                file.stream().filter(PartlyInMemory::keeps).forEach(this::keep);
+            }
+            return new PartlyInMemory(file, memory.events());
         }
     }
 }

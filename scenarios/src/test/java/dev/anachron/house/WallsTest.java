@@ -1,5 +1,6 @@
 package dev.anachron.house;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -22,6 +23,17 @@ import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
 import dev.anachron.load.Source;
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.MemberList;
+import dev.anachron.base.OralMessage;
+import dev.anachron.base.Statement;
+import dev.anachron.base.Value;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+import dev.anachron.spi.SessionMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -229,6 +241,37 @@ class WallsTest {
                 .dependOnClassesThat(
                         resideInAnyPackage("org.commonmark..", "dev.anachron.teach.manual"))
                 .check(HOUSE);
+    }
+
+    /** Before a type joins these, {@code store/Tokens} or {@code ClientMessages} must keep it. */
+    @Test
+    void readersOfTracesAskOnlyForTypesThatTheDiskKeeps() {
+        List<Class<?>> kept = List.of(
+                Fact.class,
+                Value.class,
+                Command.class,
+                Statement.class,
+                Request.class,
+                Response.class,
+                Routed.class,
+                SessionMessage.Connect.class,
+                SessionMessage.Alive.class,
+                OralMessage.class,
+                MemberList.class);
+        var readers = resideInAnyPackage(
+                packages("trace check explain report picture player page result export"));
+        var traced = HOUSE.get(Described.class).getAllSubclasses().stream()
+                .flatMap(type -> type.getAllClassesSelfIsAssignableTo().stream())
+                .filter(resideInAnyPackage(packages("base spi client")))
+                .filter(type -> !type.isEquivalentTo(Described.class))
+                .filter(type -> kept.stream().noneMatch(type::isAssignableTo))
+                .toList();
+        for (JavaClass reader : HOUSE.that(readers)) {
+            assertThat(reader.getInstanceofChecks())
+                    .noneMatch(check -> traced.contains(check.getRawType()));
+            assertThat(reader.getReferencedClassObjects())
+                    .noneMatch(literal -> traced.contains(literal.getRawType()));
+        }
     }
 
     @Test

@@ -155,7 +155,8 @@ final class Replies {
             flaw = Miscounted.Flaw.OLD;
         } else if (round.subList(0, round.indexOf(reply)).stream()
                 .anyMatch(other -> other.from().equals(reply.from())
-                        && other.sent().message().equals(reply.sent().message()))) {
+                        && Fingerprint.of(other.sent().message())
+                                == Fingerprint.of(reply.sent().message()))) {
             flaw = Miscounted.Flaw.REPEATED;
         }
         return Optional.ofNullable(flaw).map(one -> claim(decision, reply, one, request));

@@ -1,5 +1,7 @@
 package dev.anachron.explain.story;
 
+import java.util.TreeMap;
+import java.util.Map;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.NodeClaim;
@@ -41,14 +43,14 @@ public final class StormStory {
 
     /** Goes back from an event of the storm until a node handles the same type of input again. */
     private static Optional<Claim> loop(Storm storm, Trace trace) {
+        String type = storm.kind() == Storm.Kind.TIMERS ? timer(storm, trace) : storm.type();
         List<TraceEvent> typical = trace.events().stream()
                 .filter(event -> event.atNanos() >= storm.fromNanos())
                 .filter(event -> storm.kind() == Storm.Kind.TIMERS
                         ? event instanceof TimerFired fired
                                 && fired.node().equals(storm.node())
-                                && List.of(type(fired), fired.timer().getClass().getSimpleName())
-                                        .contains(storm.type())
-                        : event instanceof Sent sent && sent.message().type().equals(storm.type()))
+                                && type(fired).equals(type)
+                        : event instanceof Sent sent && sent.message().type().equals(type))
                 .limit(SETTLED)
                 .toList();
         List<Input> inputs = new ArrayList<>();
@@ -65,6 +67,19 @@ public final class StormStory {
             }
         }
         return Optional.empty();
+    }
+
+    /** The name of the commonest timer. The storm names its class, which a trace on disk does not keep. */
+    private static String timer(Storm storm, Trace trace) {
+        Map<String, Integer> counts = new TreeMap<>();
+        trace.of(TimerFired.class)
+                .filter(fired -> fired.atNanos() >= storm.fromNanos()
+                        && fired.node().equals(storm.node()))
+                .forEach(fired -> counts.merge(type(fired), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(storm.type());
     }
 
     /** The type of a message, or the name with which a timer describes itself. */
