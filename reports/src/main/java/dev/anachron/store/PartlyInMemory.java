@@ -63,4 +63,9 @@ record PartlyInMemory(TraceFile file, Events few) implements Events {
     public <E extends TraceEvent> Stream<E> of(Class<E> kind) {
         return Insight.includes(kind) ? few.of(kind) : file.of(kind);
     }
+
+    @Override
+    public TraceEvent.Noted asKept(TraceEvent.Noted noted) {
+        return file.asKept(noted);
+    }
 }

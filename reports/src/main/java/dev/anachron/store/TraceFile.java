@@ -46,6 +46,7 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     private final Set<Class<?>> kinds = new HashSet<>();
 
     private long sent;
+    private @Nullable RoundTrip roundTrip;
     private @Nullable EventBlocks insights;
     private @Nullable Shards divided;
     /** The insights of each shard that was asked for, and of those beside it. */
@@ -197,5 +198,13 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     @Override
     public void close() throws IOException {
         file.close();
+    }
+
+    @Override
+    public TraceEvent.Noted asKept(TraceEvent.Noted noted) {
+        if (roundTrip == null) {
+            roundTrip = new RoundTrip(words);
+        }
+        return (TraceEvent.Noted) roundTrip.copy(noted);
     }
 }

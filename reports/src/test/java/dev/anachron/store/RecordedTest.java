@@ -68,11 +68,6 @@ class RecordedTest {
     }
 
     private static TraceEvent readBack(TraceEvent event) {
-        Words words = new Words();
-        Bytes out = new Bytes(words, 0);
-        new Encoder(out).take(event);
-        Cursor in = new Cursor(words);
-        in.over(out.array, out.length);
-        return new Decoder(in).next();
+        return new RoundTrip(new Words()).copy(event);
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.FinalState;
 import dev.anachron.trace.TraceEvent.Insight;
@@ -82,6 +83,25 @@ public record Aftermath(
                 endNanos,
                 storm,
                 steps,
+                load,
+                wallClockReaders,
+                idleFaults);
+    }
+
+    /** The same, with facts that can be compared with these events. */
+    Aftermath asKeptIn(Events events) {
+        return new Aftermath(
+                onDisks.stream()
+                        .map(event -> event instanceof Noted noted ? events.asKept(noted) : event)
+                        .toList(),
+                liars,
+                finalState,
+                underWay,
+                exceptions,
+                localMessages,
+                endNanos,
+                storm,
+                steps.asKeptIn(events),
                 load,
                 wallClockReaders,
                 idleFaults);

@@ -15,4 +15,8 @@ public record BrokenRule(long atNanos, String reason, String step, List<Noted> f
     public BrokenRule {
         facts = List.copyOf(facts);
     }
+
+    BrokenRule asKeptIn(Events events) {
+        return new BrokenRule(atNanos, reason, step, facts.stream().map(events::asKept).toList());
+    }
 }

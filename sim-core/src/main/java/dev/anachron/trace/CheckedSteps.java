@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import java.util.LinkedHashMap;
 import dev.anachron.spi.StepRule;
 import java.util.Collections;
 import java.util.Map;
@@ -19,4 +20,11 @@ public record CheckedSteps(
     /** No rule was checked. */
     public static final CheckedSteps NONE =
             new CheckedSteps(Collections.emptyMap(), Collections.emptyMap(), null);
+
+    CheckedSteps asKeptIn(Events events) {
+        Map<StepRule, BrokenRule> kept = new LinkedHashMap<>();
+        broken.forEach((rule, step) -> kept.put(rule, step.asKeptIn(events)));
+        return new CheckedSteps(
+                tests, kept, contradiction == null ? null : contradiction.asKeptIn(events));
+    }
 }

@@ -57,6 +57,11 @@ public interface Events extends Iterable<TraceEvent> {
         return noted(kind).iterator().hasNext();
     }
 
+    /** A fact from elsewhere in the form that it would have here, since an original does not equal its copy in a file. */
+    default Noted asKept(Noted noted) {
+        return noted;
+    }
+
     /** The number of messages sent. */
     default long sent() {
         return of(Sent.class).count();

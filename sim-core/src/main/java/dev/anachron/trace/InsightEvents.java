@@ -123,4 +123,9 @@ public final class InsightEvents implements Events {
     public Iterable<TraceEvent> insightsAndCalls() {
         return withCalls ? insights : whole();
     }
+
+    @Override
+    public TraceEvent.Noted asKept(TraceEvent.Noted noted) {
+        return insights.asKept(noted);
+    }
 }

@@ -47,7 +47,7 @@ class SameBytesWithAnyHeapTest {
             Map.entry("pbft", "consensus/pbft-no-certs"),
             Map.entry("primary-backup", "consensus/longest-log"),
             Map.entry("quorum", "cases/versions-used-twice"),
-            Map.entry("raft", "consensus/fewer-members"),
+            Map.entry("raft", "consensus/raft-accept-stale-term"),
             Map.entry("transactions", "transactions/read-skew"),
             Map.entry("zab", "coordination/server-behind"));
 
