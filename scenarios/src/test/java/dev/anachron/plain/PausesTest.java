@@ -19,17 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How a pause ends. */
 class PausesTest {
     private static Run run(String cluster, String faults, long seed)
-            throws InvalidScenarioException {
+            throws Exception {
         String yaml =
                 "{ name: paused, duration: 6s, cluster: %s, clients: [{ name: c, workload: register, rate: 20/s }], faults: %s }"
                         .formatted(cluster, faults);
-        return Simulation.run(
-                ScenarioLoader.load(new Source("paused", yaml), Overrides.NONE)
-                        .scenario()
-                        .variants()
-                        .get(0)
-                        .setup(),
-                seed);
+        return Case.all(yaml).get(0).run(seed);
     }
 
     @ParameterizedTest

@@ -92,7 +92,7 @@ final class Scripting {
         for (int i = 1; i <= scripted.frame().size("faults"); i++) {
             String fault = "faults." + i;
             boolean timersFirst =
-                    !scripted.frame().text(fault + ".pause.timers-first").isEmpty();
+                    scripted.frame().at(fault + ".pause") instanceof Tree.Mapping pause && pause.value("timers-first") != null;
             String paused = scripted.frame().text(fault + (timersFirst ? ".pause.on" : ".pause"));
             for (ScriptStep step : scripted.steps()) {
                 if (Candidate.isLocked(step.command())

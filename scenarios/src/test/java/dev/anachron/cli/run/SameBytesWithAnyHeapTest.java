@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A story of every protocol is the same with the trace in memory, partly on disk, and on disk. */
+@Tag("long")
 class SameBytesWithAnyHeapTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
     private static final Rendering PAGE = new Rendering(true, List.of(), false, false);

@@ -136,6 +136,16 @@ class HuntTest {
     }
 
     @Test
+void pausesEndInBothOrders() throws Exception {
+Subject subject = new Subject(scenario("raft", ""), Scope.OPEN);
+RandomStream random = RandomStream.root(1);
+Stream<Boolean> timersFirst = Stream.generate(() -> new FaultSampler(Configuration.draw(subject, random), subject.calibration.vocabulary, random).fresh()).limit(60)
+.flatMap(one -> new ExperimentReader(subject).setup(one).orElseThrow().faults().stream())
+.flatMap(one -> one.fault() instanceof Pause pause ? Stream.of(pause.timersFirst()) : Stream.empty());
+assertThat(timersFirst).contains(true, false);
+}
+
+@Test
     void settingsChangeOnlyOnRequest() throws Exception {
         Draft raft = scenario("raft", "");
         assertThat(run(raft, Scope.of(List.of("linearizable")), 100).failedRuns())
