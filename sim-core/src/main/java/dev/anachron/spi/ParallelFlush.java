@@ -13,6 +13,10 @@ public interface ParallelFlush {
             "Whether the disk works beside the processor: local reads do not wait for flushes, and a leader of Raft, Paxos or ZAB"
                     + " sends its entries while it flushes them.");
 
+    static boolean isOn(Settings settings) {
+        return settings.has(SETTING.name()) && settings.flag(SETTING.name());
+    }
+
     /** Whether the node can handle this message from its flushed state. The engine may ask several times; it must change nothing. */
     boolean handles(Message message);
 

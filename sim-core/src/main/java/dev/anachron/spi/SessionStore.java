@@ -7,6 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
+import dev.anachron.spi.internal.UndoLog;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,11 @@ public final class SessionStore implements Described {
 
     /** The last entry applied. */
     public Version applied() {
-        return applied;
+        return undo().visibleUpTo(applied);
+    }
+
+    public UndoLog<Store.Cell> undo() {
+        return store.undo();
     }
 
     public Store.Cell read(String key) {

@@ -8,6 +8,10 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.base.ZnodeRequest.Verb;
+import dev.anachron.spi.internal.UndoLog;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +21,7 @@ import java.util.Map;
 public final class Store implements Described {
     private final Map<String, Cell> cells = new LinkedHashMap<>();
     private final Znodes znodes = new Znodes();
+    private final transient UndoLog<Cell> undo = new UndoLog<>();
 
     /**
      * An object's value and the write that put it there.
@@ -30,7 +35,12 @@ public final class Store implements Described {
 
     /** The object's current value and version. */
     public Cell read(String key) {
-        return cells.getOrDefault(key, Cell.EMPTY);
+        return undo.visible(key, cells.getOrDefault(key, Cell.EMPTY));
+    }
+
+    /** For the built-in protocols' {@link ParallelFlush}. It does not cover {@link #znodes}. */
+    public UndoLog<Cell> undo() {
+        return undo;
     }
 
     /** The tree of a coordination service; empty in all other stores. */
@@ -110,6 +120,7 @@ public final class Store implements Described {
 
     private Cell put(Command command, Cell before, Version at) {
         Cell after = new Cell(command.appliedTo(before.value()), at);
+        undo.changes(command.key(), before);
         cells.put(command.key(), after);
         return after;
     }

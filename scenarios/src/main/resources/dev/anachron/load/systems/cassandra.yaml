@@ -12,6 +12,7 @@ settings:
   replica-timeout: { is: 2s, source: "cassandra.yaml: write_request_timeout: 2000ms" }
   tombstone-expiry: { is: 240h, source: "CREATE TABLE: gc_grace_seconds is 864000" }
   group-commit: { is: true, source: "cassandra.yaml, commitlog_sync: in group mode, waiting writes share a flush" }
+  parallel-flush: { is: true, source: "DataStax documentation, nodetool tpstats: reads and writes are stages, each with its own queue and thread pool" }
   separate-read: { is: true, source: "cassandra.yaml, paxos_variant: the default v1 takes four round trips for a write and three for a read" }
 levels:
   ONE: { reads: one, writes: one, source: "Architecture, Dynamo, tunable consistency: only a single replica must respond" }
@@ -35,3 +36,4 @@ left-out:
   - "ANY and LOCAL_SERIAL. A lightweight transaction here is one of cas and put-if-absent; one that is sent again is recognised, which Cassandra does not do. Those of one coordinator compete with each other here, while ScyllaDB queues them."
   - "A hint is kept after the time-out also for a replica that is known to be down; there is no failure detector, and no node refuses an operation because it knows too few replicas to be up. Cassandra 5.0.9 on loopback began to refuse about 20 s after a node was killed."
   - "Repair with Merkle trees is an operator's task there; here it is the setting anti-entropy, which the profile leaves off. Racks and virtual nodes. Replicas are those of the setting replicas or replicas-per-region; without either every node is one."
+  - "A coordinator flushes a write before it sends it to other replicas here, so QUORUM waits for two flushes in sequence."

@@ -10,6 +10,7 @@ settings:
   closed-lag: { is: 3s, source: "Cluster settings: kv.closed_timestamp.target_duration is 3 s. Follower reads: a follower answers only at timestamps that its leaseholder has closed, so that what it returns is seconds old" }
   max-staleness: { is: 10s, source: "Follower reads, bounded staleness: with_max_staleness('10s') is the documentation's example (https://www.cockroachlabs.com/docs/stable/follower-reads)" }
   group-commit: { is: true, source: "Pebble, its storage engine, options.go, WALMinSyncInterval: operations that arrive between two syncs of the log share one" }
+  parallel-flush: { is: true, source: "cockroachdb/cockroach, pull request 19229: the leader syncs entries to disk in parallel with its followers" }
   failover-wait: { is: 3s..6s, source: "pkg/base/config.go: a lease lasts 6 s and is renewed every 3 s; another replica takes it only after it has expired" }
 nodes-have:
   clocks: { is: { all: { uncertainty: 500ms } }, source: "cockroach start: --max-offset is 500 ms. Operational FAQs: a node stops itself if its clock differs from at least half of the others by 80 per cent of that" }
@@ -36,3 +37,4 @@ left-out:
   - { matters-for: { commands: [transaction], failures: [crash, loss] }, is: "With `isolation`, a failover does not wait for the old lease here, so it is faster than in CockroachDB." }
   - "The uncertainty interval, within which a read restarts: here the claimed 500 ms only make a bounded read take its copy for older than it is. With isolation, one node gives all transactions their times, so that they also keep the order of real time, which CockroachDB does not promise for different keys."
   - "Exact-staleness reads at follower_read_timestamp(), 4.2 s ago; global tables; ranges."
+  - "With isolation, reads and replication wait for the leader's flush here."

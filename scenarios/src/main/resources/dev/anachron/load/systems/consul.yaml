@@ -28,3 +28,4 @@ default: { is: { reads: default }, source: "Consistency modes: the default of th
 left-out:
   - "A server that does not lead passes a request on; here the client asks the leader itself."
   - "Client agents and their gossip (Serf), sessions, health checks, blocking queries, several data centres."
+  - "Local reads wait for a server's flush here. The setting parallel-flush is off, since it would also shorten writes: hashicorp/raft stores entries before it replicates them (raft.go, dispatchLogs)."

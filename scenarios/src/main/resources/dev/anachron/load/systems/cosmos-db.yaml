@@ -41,3 +41,4 @@ left-out:
   - "The four replicas within a region, of which three must have a write and one or two are asked by a read: here the region is one node, and what it alone acknowledged is lost with the region (as with the RPO of the levels below Strong)."
   - "When the bound is exceeded Cosmos DB throttles writes; here the replica says no and the leader is asked. The bound by number of versions, several write regions, partitions and their tokens."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."
+  - "Reads and replication wait for a node's flush here, unless the scenario sets parallel-flush. The real system was not compared."

@@ -21,3 +21,4 @@ left-out:
   - "A write that fewer nodes than the quorum have saved is answered with 202, and a read that fewer answer returns the best copy (fabric_doc_open.erl). Here both have no answer, unless they ask for r=1 or w=1."
   - "Replication between clusters and with PouchDB, views, shards."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."
+  - "Reads wait for a node's flush here, unless the scenario sets parallel-flush. The real system was not compared."

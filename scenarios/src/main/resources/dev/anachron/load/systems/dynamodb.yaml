@@ -23,3 +23,4 @@ left-out:
   - { matters-for: { network: [regions] }, is: "All replicas have one leader here, like the zones of one region. Global tables, which take writes in each region, are left out." }
   - "Transactions, secondary indexes, request routers, throttling, splitting of partitions."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."
+  - "Reads and replication wait for a node's flush here, unless the scenario sets parallel-flush. The real system was not compared."

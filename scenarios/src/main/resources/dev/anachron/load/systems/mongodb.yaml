@@ -43,3 +43,4 @@ departures:
 left-out:
   - "The differences between the read concerns local, available and majority."
   - "Causally consistent sessions, journal settings. With isolation, the write concern is always majority."
+  - "Reads and replication wait for a node's flush here. The real system was not compared."

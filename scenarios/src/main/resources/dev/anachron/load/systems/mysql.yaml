@@ -9,6 +9,7 @@ settings:
   fencing: { is: none, source: "ours: without failover there is no second source" }
   backup-ahead: { is: stops, source: "Error 1236, 'Replica has more GTIDs than the source has': with GTIDs, a source that has lost the end of its binary log refuses the replica" }
   group-commit: { is: true, source: "sql/binlog.cc, ordered_commit: binary log group commit" }
+  parallel-flush: { is: true, source: "Reference manual, 17.7.2.3 Consistent nonlocking reads: a read sees a snapshot of committed changes, and sets no locks" }
 options:
   innodb_snapshot_isolation:
     "off": { is: { isolation-settings: {} }, source: "MySQL has no such variable. By default it is off in MariaDB 10.11, and on in 11.8 (MDEV-35124)" }
@@ -51,3 +52,4 @@ left-out:
   - "At read uncommitted, a read by a condition does not find uncommitted inserts here."
   - "innodb_snapshot_isolation only changes repeatable read here; in MariaDB it also aborts serializable transactions."
   - "SELECT ... FOR UPDATE, semisynchronous replication, Group Replication, Galera."
+  - "With isolation, reads wait for the flushes of other transactions here."

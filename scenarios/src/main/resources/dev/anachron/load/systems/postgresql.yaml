@@ -11,6 +11,7 @@ settings:
   replay-after: { is: 0ms, source: "Documentation, 27.2.5 and 27.4: a standby replays what it has received, whether or not a client was told of it; set a duration for a standby that is busy" }
   backup-ahead: { is: stops, source: "walsender.c: the primary refuses a standby whose starting point 'is ahead of the WAL flush position of this server'" }
   group-commit: { is: true, source: "Documentation, Write-Ahead Logging: one fsync of the WAL file may suffice to commit many transactions" }
+  parallel-flush: { is: true, source: "Documentation, 13.1: writing never blocks reading" }
 single-node:
   replication: { is: async, source: "Documentation, 27.2.5: by default a commit waits for no standby" }
 options:
@@ -57,3 +58,4 @@ left-out:
   - "synchronous_commit is here the cluster's, there each transaction's. Queries on a standby do not hold up its replay here."
   - "The primary sends only flushed WAL, so a power cut leaves no standby ahead of it. With off it sends at once here, and standbys drop what it loses, even after a rollback of its disk."
   - "With off, a crash of the process here loses nothing that the page cache has; there it does. Promotion by hand, timelines, replication slots."
+  - "With isolation, reads wait for the flushes of other transactions here."

@@ -22,3 +22,4 @@ left-out:
   - { matters-for: { commands: [add, insert, remove] }, is: "Counters and sets are plain objects here, which are read and overwritten. Riak's data types merge concurrent changes, like the protocol `gossip`." }
   - "pr, pw and dw; notfound_ok, with which one empty answer is enough for 'not found'. Strong consistency, virtual nodes."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."
+  - "Reads wait for a node's flush here, unless the scenario sets parallel-flush. The real system was not compared."

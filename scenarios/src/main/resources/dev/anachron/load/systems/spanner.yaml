@@ -32,3 +32,4 @@ left-out:
   - "Strong reads at any replica that has caught up, exact staleness, splits."
   - "With isolation, a leader that replicates one commit delays the next statements of its other transactions."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."
+  - "Reads and replication wait for a node's flush here. The real system was not compared."

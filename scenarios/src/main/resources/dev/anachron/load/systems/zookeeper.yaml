@@ -10,6 +10,7 @@ settings:
   tick: { is: 2s, source: "zoo_sample.cfg: tickTime=2000. Leader.lead counts its quorum once in a tick; Programmer's guide, ZooKeeper sessions: a session's time-out is between 2 and 20 ticks" }
   finalize-wait: { is: 200ms, source: "FastLeaderElection: finalizeWait is 200 ms" }
   group-commit: { is: true, source: "SyncRequestProcessor: it batches the requests to do the I/O efficiently" }
+  parallel-flush: { is: true, source: "ProposalRequestProcessor: the leader proposes a change before SyncRequestProcessor logs it, and reads bypass the log" }
 levels:
   read:
     reads: { level: session, retry: 1s }
@@ -50,3 +51,4 @@ measured:
 left-out:
   - "A client that is turned away waits 1 s here; there the time is random. Only servers notice a closed connection at once."
   - "Observers, and the snapshot of a server that is far behind (SNAP). Sessions, ephemeral nodes and watches need the setting session-timeout."
+  - "Commits, and the reads of clients with sessions, wait for a server's flush here."

@@ -26,10 +26,13 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -41,6 +44,7 @@ final class PaxosNode implements Node {
     private final Learner learner;
     private final Proposer proposer;
     private final boolean restarted;
+    private final boolean flushesInParallel;
     private final Described choice;
 
     PaxosNode(NodeContext context) {
@@ -52,6 +56,7 @@ final class PaxosNode implements Node {
         this.learner = new Learner(rules);
         this.proposer = new Proposer(context, rules, acceptor, learner);
         this.restarted = !context.saved().isEmpty();
+        this.flushesInParallel = ParallelFlush.isOn(context.settings());
     }
 
     @Override
@@ -165,7 +170,7 @@ final class PaxosNode implements Node {
     }
 
     private void onWeakRead(Request request, Outbox out) {
-        Version applied = learner.applied();
+        Version applied = learner.state().applied();
         if (applied.compareTo(request.atLeast()) < 0) {
             out.reply(request, new Response.Behind(request.serial(), request.attempt(), applied));
             return;
@@ -196,6 +201,13 @@ final class PaxosNode implements Node {
         } else if (timer instanceof Tick) {
             proposer.policy().onTick(out);
         }
+    }
+
+    @Override
+    public @Nullable ParallelFlush parallelFlush() {
+        return flushesInParallel
+                ? new DuringFlush(proposer, learner.state(), this::onWeakRead)
+                : null;
     }
 
     @Override

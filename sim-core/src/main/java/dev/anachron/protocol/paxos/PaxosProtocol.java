@@ -8,6 +8,7 @@ import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
@@ -15,6 +16,7 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
+import java.util.List;
 
 import java.util.List;
 
@@ -49,7 +51,8 @@ public final class PaxosProtocol implements Protocol {
                     "bugs",
                     Spelling.all(Bug.values()),
                     "Rules of the paper to break, for scenarios that show why they are needed."),
-            GroupCommit.SETTING);
+            GroupCommit.SETTING,
+            ParallelFlush.SETTING);
 
     @Override
     public String name() {

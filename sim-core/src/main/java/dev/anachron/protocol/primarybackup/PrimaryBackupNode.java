@@ -25,8 +25,10 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
+import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +117,13 @@ final class PrimaryBackupNode implements Node {
     @Override
     public boolean heeds(Administer instruction) {
         return instruction instanceof TransferLeadership to && switchover.isPossible(to);
+    }
+
+    @Override
+    public @Nullable ParallelFlush parallelFlush() {
+        return ParallelFlush.isOn(replica.context.settings())
+                ? new DuringFlush(replica, replication, requests)
+                : null;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
@@ -134,7 +135,8 @@ public final class PrimaryBackupProtocol implements Protocol {
                             Spelling.all(Bug.values()),
                             "Rules to break, for scenarios that show why they are needed.")
                     .eachNeeding(Bug.values(), PrimaryBackupProtocol::requirement),
-            GroupCommit.SETTING);
+            GroupCommit.SETTING,
+            ParallelFlush.SETTING);
 
     /** The setting in whose rules a bug is; null if they always apply. */
     private static @Nullable Requirement requirement(Bug bug) {

@@ -20,9 +20,12 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -159,6 +162,13 @@ final class QuorumNode implements Node {
         for (Replica.Hint hint : replica.hints()) {
             out.send(hint.home(), new Handoff(hint.key(), hint.cell()));
         }
+    }
+
+    @Override
+    public @Nullable ParallelFlush parallelFlush() {
+        return ParallelFlush.isOn(context.settings())
+                ? new DuringFlush(this, replica, coordinator)
+                : null;
     }
 
     @Override

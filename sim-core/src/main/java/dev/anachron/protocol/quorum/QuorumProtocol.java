@@ -10,12 +10,14 @@ import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
+import java.util.List;
 
 import java.util.List;
 
@@ -204,7 +206,8 @@ public final class QuorumProtocol implements Protocol {
                             "No new hints are kept for a replica while its oldest one is older than this;"
                                     + " 0ms for no limit.")
                     .needing(Requirement.flag("hints").or(Requirement.flag("sloppy"))),
-            GroupCommit.SETTING);
+            GroupCommit.SETTING,
+            ParallelFlush.SETTING);
 
     @Override
     public String name() {

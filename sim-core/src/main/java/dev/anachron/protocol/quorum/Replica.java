@@ -7,6 +7,14 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.internal.UndoLog;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +31,7 @@ final class Replica {
     private final Map<String, Cell> cells = new LinkedHashMap<>();
     private final List<Hint> hints = new ArrayList<>();
     private long numbers;
+    final transient UndoLog<Cell> undo = new UndoLog<>();
 
     /** A cell on the disk. */
     record Kept(String key, Cell cell) implements Durable {
@@ -98,6 +107,16 @@ final class Replica {
     /** The newest versions that it has, as a replica or in a hint. */
     Cell get(String key, Outbox out) {
         purgeIfExpired(key, out);
+        return undo.visible(key, newest(key));
+    }
+
+    private void beforeChange(String key) {
+        if (undo.isKept() && !undo.hasChanged(key)) {
+            undo.changes(key, newest(key));
+        }
+    }
+
+    private Cell newest(String key) {
         Cell newest = cells.getOrDefault(key, Cell.EMPTY);
         for (Hint hint : hints) {
             if (hint.key().equals(key)) {
@@ -119,6 +138,7 @@ final class Replica {
             return;
         }
         Cell after = before.merge(cell);
+        beforeChange(key);
         cells.put(key, after);
         out.save(new Kept(key, after));
         tell(key, before, after, out);
@@ -174,16 +194,22 @@ final class Replica {
      * is used. From then on this replica accepts older versions again.
      */
     private void purgeIfExpired(String key, Outbox out) {
-        Cell cell = rules.tombstonesLastNanos() > 0 ? cells.get(key) : null;
-        if (cell != null && cell.isTombstone()) {
-            long sinceNanos = cell.version().position() * Rules.TICK_NANOS;
-            if (context.clock().wallNanos() - sinceNanos > rules.tombstonesLastNanos()) {
-                purge(key, cell, out);
-            }
+        if (isExpired(key)) {
+            purge(key, own(key), out);
         }
     }
 
+    boolean isExpired(String key) {
+        Cell cell = rules.tombstonesLastNanos() > 0 ? cells.get(key) : null;
+        if (cell == null || !cell.isTombstone()) {
+            return false;
+        }
+        long sinceNanos = cell.version().position() * Rules.TICK_NANOS;
+        return context.clock().wallNanos() - sinceNanos > rules.tombstonesLastNanos();
+    }
+
     private void purge(String key, Cell cell, Outbox out) {
+        beforeChange(key);
         cells.remove(key);
         out.save(new Purged(key));
         for (Sibling sibling : cell.siblings()) {
@@ -206,6 +232,7 @@ final class Replica {
     // Hints
 
     void keepHint(Hint hint, Outbox out) {
+        beforeChange(hint.key());
         hints.add(hint);
         out.save(hint);
         out.note(stored(hint, Holding.HINTED));
@@ -247,6 +274,7 @@ final class Replica {
 
     private void forget(Predicate<Hint> which, Outbox out) {
         List<Hint> gone = hints.stream().filter(which).toList();
+        gone.forEach(hint -> beforeChange(hint.key()));
         hints.removeIf(which);
         gone.forEach(hint -> out.note(stored(hint, Holding.DISCARDED)));
     }

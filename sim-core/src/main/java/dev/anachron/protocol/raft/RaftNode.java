@@ -32,9 +32,11 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +165,7 @@ final class RaftNode implements Node {
         copyReads.answerCaughtUp(out);
     }
 
-    private static boolean isForLeader(ConsistencyLevel level) {
+    static boolean isForLeader(ConsistencyLevel level) {
         return level.equals(ConsistencyLevel.STRONG) || level.equals(ConsistencyLevel.LEADER);
     }
 
@@ -228,6 +230,13 @@ final class RaftNode implements Node {
             commands.applyCommitted(out);
         }
         finish(out);
+    }
+
+    @Override
+    public @Nullable ParallelFlush parallelFlush() {
+        return ParallelFlush.isOn(server.context.settings())
+                ? new DuringFlush(server, reads, this::onRequest)
+                : null;
     }
 
     @Override

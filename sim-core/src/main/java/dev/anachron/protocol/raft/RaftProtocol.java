@@ -10,6 +10,7 @@ import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
@@ -210,7 +211,8 @@ public final class RaftProtocol implements Protocol {
                             Spelling.all(Bug.values()),
                             "Rules of the paper to break, for scenarios that show why they are needed.")
                     .eachNeeding(Bug.values(), RaftProtocol::requirement),
-            GroupCommit.SETTING);
+            GroupCommit.SETTING,
+            ParallelFlush.SETTING);
 
     /** The part of Raft in which a bug is; null if it is always in use. */
     private static @Nullable Requirement requirement(Bug bug) {

@@ -28,6 +28,14 @@ final class Reads {
         }
     }
 
+    /** Whether a strong read would need neither a message nor a timer. */
+    boolean answersAtOnce(Leader leader) {
+        return server.settings.reads() == ReadMode.LOCAL
+                || (server.settings.reads() == ReadMode.LEASE
+                        && server.settings.readBatchNanos() == 0
+                        && mayServeUnderLease(leader));
+    }
+
     void answer(Request request, ReadBasis how, Outbox out) {
         Store.Cell cell = server.replica.read(request.command().key());
         answer(request, cell, server.replica.applied(), how, out);

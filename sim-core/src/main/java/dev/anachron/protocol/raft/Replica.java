@@ -7,6 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Store;
+import dev.anachron.spi.internal.UndoLog;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,11 @@ final class Replica implements Described {
 
     /** The last entry executed. */
     Version applied() {
-        return applied;
+        return undo().visibleUpTo(applied);
+    }
+
+    UndoLog<Store.Cell> undo() {
+        return store.undo();
     }
 
     Store.Cell read(String key) {

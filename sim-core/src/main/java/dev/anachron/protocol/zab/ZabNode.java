@@ -27,9 +27,11 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Timer;
+import org.jspecify.annotations.Nullable;
 
 /** A ZAB server: passes each message and timer to the part of the protocol that handles it. */
 final class ZabNode implements Node {
@@ -117,6 +119,13 @@ final class ZabNode implements Node {
     @Override
     public boolean watchesConnections() {
         return peer.settings.connections();
+    }
+
+    @Override
+    public @Nullable ParallelFlush parallelFlush() {
+        return ParallelFlush.isOn(peer.context.settings())
+                ? new DuringFlush(peer, requests)
+                : null;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
@@ -19,6 +20,7 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
+import java.util.List;
 
 import java.util.List;
 
@@ -67,7 +69,8 @@ public final class ZabProtocol implements Protocol {
                     "bugs",
                     Spelling.all(Bug.values()),
                     "Rules to break, for scenarios that show why they are needed."),
-            GroupCommit.SETTING);
+            GroupCommit.SETTING,
+            ParallelFlush.SETTING);
 
     @Override
     public String name() {

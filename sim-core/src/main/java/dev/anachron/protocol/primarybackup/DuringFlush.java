@@ -1,0 +1,53 @@
+package dev.anachron.protocol.primarybackup;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
+import dev.anachron.spi.Request;
+
+/** Reads while the disk flushes. No entry leaves early: a restarted primary keeps its epoch, and would use the position again. */
+final class DuringFlush implements ParallelFlush {
+    private final Replica replica;
+    private final Replication replication;
+    private final Requests requests;
+
+    // As of the last flush
+    private long epoch;
+    private boolean wasPrimary;
+
+    DuringFlush(Replica replica, Replication replication, Requests requests) {
+        this.replica = replica;
+        this.replication = replication;
+        this.requests = requests;
+    }
+
+    @Override
+    public void flushed() {
+        epoch = replica.epoch();
+        wasPrimary = replica.role() instanceof Primary;
+        replica.state().undo().flushed(replica.applied());
+    }
+
+    @Override
+    public boolean handles(Message message) {
+        return message instanceof Request request
+                && request.command().readsOnly()
+                && epoch == replica.epoch()
+                && wasPrimary == (replica.role() instanceof Primary)
+                && replica.state().undo().canAnswer(request.atLeast(), replica.applied())
+                && (request.level().equals(ConsistencyLevel.EVENTUAL) || servesStrongReads());
+    }
+
+    private boolean servesStrongReads() {
+        return replica.role() instanceof Primary primary
+                && replication.holdsLease(primary)
+                && replica.state().undo().flushedUpTo().position() >= primary.inherited;
+    }
+
+    @Override
+    public void onMessage(NodeId from, Message message, Outbox out) {
+        replica.state().undo().readFlushed(() -> requests.onRequest((Request) message, out));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.anachron.protocol.quorum;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.protocol.quorum.QuorumMessage.Get;
+import dev.anachron.protocol.quorum.QuorumMessage.GetReply;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.ParallelFlush;
+import dev.anachron.spi.Request;
+
+/** Reads while the disk flushes, as a replica and as their coordinator. A step that would save something waits. */
+record DuringFlush(QuorumNode node, Replica replica, Coordinator coordinator)
+        implements ParallelFlush {
+    @Override
+    public void flushed() {
+        replica.undo.flushed(Version.NONE);
+    }
+
+    @Override
+    public boolean handles(Message message) {
+        if (message instanceof Request request) {
+            return request.command().readsOnly()
+                    && !request.level().equals(Quorums.SERIAL)
+                    && !replica.isExpired(request.command().key());
+        }
+        if (message instanceof Get get) {
+            return !replica.isExpired(get.key());
+        }
+        return message instanceof GetReply reply && coordinator.savesNothingFor(reply);
+    }
+
+    @Override
+    public void onMessage(NodeId from, Message message, Outbox out) {
+        replica.undo.readFlushed(() -> node.onMessage(from, message, out));
+    }
+}
