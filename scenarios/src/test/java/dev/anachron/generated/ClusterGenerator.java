@@ -4,6 +4,7 @@ import static dev.anachron.generated.Draws.map;
 
 import dev.anachron.load.Vocabulary;
 import dev.anachron.protocol.Protocols;
+import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,9 @@ record ClusterGenerator(Draws draws) {
                     draws.percent(70)
                             ? map("sync", draws.millis(50, 5000))
                             : map("write", draws.latency(0.1, 10)));
+        } else if (Boolean.TRUE.equals(settings.get(ParallelFlush.SETTING.name()))) {
+            // Uneven flushes let a follower's answer arrive during the leader's.
+            cluster.put("disk", map("write", map("exponential", map("mean", draws.millis(1, 15)))));
         }
         draws.perhaps(cluster, "versions", () -> {
             Map<String, Object> version =
