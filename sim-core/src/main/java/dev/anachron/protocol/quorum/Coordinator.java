@@ -156,6 +156,19 @@ final class Coordinator {
         }
     }
 
+    /** Whether the answer belongs to a plain read, and cannot make this node repair its own copy. */
+    boolean savesNothingFor(GetReply reply) {
+        Round round = rounds.get(reply.ticket());
+        if (round == null || !round.readsOnly() || round.answer != null || round.late) {
+            return false;
+        }
+        Cell own = round.cells.get(context.self());
+        return rules.repair() == Rules.Repair.NONE
+                || (own == null
+                        ? !ring.writers(round.key()).contains(context.self())
+                        : !round.newest().merge(reply.cell()).isNewerThan(own));
+    }
+
     private void onCell(Round round, NodeId from, Cell cell, Outbox out) {
         round.cells.putIfAbsent(from, cell);
         if (round.hasRead()) {
