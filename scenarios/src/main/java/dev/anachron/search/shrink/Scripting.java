@@ -1,5 +1,6 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;

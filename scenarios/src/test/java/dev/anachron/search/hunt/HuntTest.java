@@ -1,5 +1,8 @@
 package dev.anachron.search.hunt;
 
+import java.util.stream.Stream;
+import dev.anachron.base.RandomStream;
+import dev.anachron.fault.process.Pause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;

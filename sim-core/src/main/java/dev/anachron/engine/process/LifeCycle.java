@@ -66,7 +66,7 @@ public final class LifeCycle {
         process.step(new Start(process.party.steps()));
     }
 
-    /** Forgets everything in memory, including the unsent messages of an unfinished step. {@link ProcessDisk} says what the disk loses. */
+    /** Forgets everything in memory, including the unsent messages of an unfinished step. The fault then calls {@link ProcessDisk#crash}. */
     public void crash(int fault) {
         node = null;
         downBy = downBy.with(fault);

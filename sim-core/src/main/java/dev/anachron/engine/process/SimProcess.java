@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The process of one node or client. It takes one input at a time through a {@link #step}: run the handler, save, send. Since it
  * sends only after it has saved, no message says anything that a crash could undo. Only a node with a {@link BackgroundFlush}
- * makes exceptions.
+ * makes exceptions. (A power cut undoes more if the disk flushes only now and then: see {@link ProcessDisk}.)
  */
 public final class SimProcess {
     public final NodeId id;
@@ -31,7 +31,7 @@ public final class SimProcess {
     /** The further connections of an open client, which pause with it and share its clock. */
     final List<SimProcess> connections = new ArrayList<>();
 
-    /** The effects of handlers that wait for the processor or the disk. */
+    /** The effects of handlers that wait for the processor or the disk. It is open while more handlers may join its flush. */
     final CommitGroup pending = new CommitGroup();
 
     /** Null if the processor waits for each flush. */
@@ -129,7 +129,7 @@ public final class SimProcess {
         life.stepEnded();
     }
 
-    /** Takes waiting inputs until the process is busy or has none. */
+    /** Takes waiting inputs until the process is busy or has none. A paused process gets here only when it wakes. */
     void takeWaiting() {
         boolean more = true;
         while (more && !processor.isBusy()) {
