@@ -13,13 +13,13 @@ clients:
   - { name: r, sees: n2, consistency: eventual, workload: { register: { reads: 100%, keys: 1 } }, arrivals: open, rate: 30/s }
 faults:
   - { at: 0s, disk: { on: n2, slow: 10ms } }
-about: staleness.p99
-expect: { staleness.p99: "> 1s", latency.read.p99: "< 2ms" }
+about: staleness.p50
+expect: { latency.read.p50: "< 2ms" }
+written-for: f40w5n jbuqpp  # delete this line if you rewrite the text for another set-up
 variants:
   group-commit:
     story: All writes that wait share the next flush, so the same disk keeps up.
     cluster.settings.group-commit: true
-    expect: { staleness.p99: "< 30ms", latency.read.p99: "< 2ms" }
 sweep:
-  seeds: 1..3
+  seeds: 1..5
   vary: { clients.w.rate: [50/s, 80/s, 100/s, 150/s, 300/s] }

@@ -1,22 +1,25 @@
 package dev.anachron.generated;
 
+import dev.anachron.run.bounded.Symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.cli.Ran;
+import dev.anachron.load.Draft;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.hunt.Hunt;
+import dev.anachron.search.hunt.Scope;
+import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Protocol;
-import java.io.IOException;
+import dev.anachron.sweep.Design.Part;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +29,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A planted Raft leader handles acknowledgements during its flush, and so counts a copy that is not on its disk. */
 @Tag("slow")
@@ -96,8 +98,8 @@ class EarlyCommitTest {
 
     @Test
     void theGeneratorFindsIt() {
-        Document found = LongStream.rangeClosed(1, 3000)
-                .mapToObj(ScenarioGenerator::numbered)
+        Document found = LongStream.rangeClosed(1, 500)
+                .mapToObj(number -> ScenarioGenerator.ofProtocol("raft", number))
                 .filter(EarlyCommitTest::showsIt)
                 .findFirst()
                 .orElseThrow();
@@ -117,15 +119,24 @@ class EarlyCommitTest {
     }
 
     @Test
-    void aHuntWithPowerCutsFindsALostWrite(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("planted.yaml"), """
+    void aHuntWithPowerCutsFindsALostWrite() throws InterruptedException {
+        Draft planted = Draft.of("""
+                name: planted
                 duration: 2s
                 cluster: { protocol: early-commit, nodes: 3, disk: { write: { exponential: { mean: 10ms } } }, settings: { parallel-flush: true } }
                 clients: [{ name: c, count: 3, workload: register }]
                 """);
-        Ran ran = Ran.of("hunt", file.toString(), "--out", folder.resolve("out").toString(), "--runs=1500", "--jobs=1",
-                "--faults=power-cut,partition", "--promise=durability", "--keep=nodes,thresholds");
-        System.out.println(ran);
-        assertThat(ran.out()).contains("durability is violated");
+        Scope scope = new Scope(
+                List.of(RandomFaultKind.POWER_CUT),
+                List.of(),
+                List.of("durability"),
+                List.of(Scope.Part.NODES, Scope.Part.THRESHOLDS),
+                Map.of(),
+                false);
+        Hunt.Budget budget = new Hunt.Budget(3000, Hunt.Budget.UNLIMITED, Part.WHOLE);
+        Hunt.Result result = new Hunt(planted, scope)
+                .run(1, budget, new ThisMachine(), null, 1, new Hunt.Watcher() {});
+        assertThat(result.failedRuns())
+                .anyMatch(run -> run.symptom().kind() == Symptom.Kind.VIOLATION);
     }
 }

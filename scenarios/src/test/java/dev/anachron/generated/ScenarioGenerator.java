@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -55,10 +56,19 @@ public final class ScenarioGenerator {
 
     /** The same scenario for the same number. Neighbouring numbers are mixed first, or they would begin with the same draws. */
     public static Document numbered(long number) {
+        return numbered(number, ClusterGenerator::kind);
+    }
+
+    static Document ofProtocol(String protocol, long number) {
+        return numbered(number, clusters -> map("protocol", protocol, "settings", map()));
+    }
+
+    private static Document numbered(
+            long number, Function<ClusterGenerator, Map<String, Object>> kinds) {
         return new ScenarioGenerator(
                         new Random(new SplittableRandom(number).nextLong()),
                         number % DAMAGING_EVERY == 2)
-                .scenario();
+                .scenario(kinds);
     }
 
     /** A scenario shrinks by losing entries. If the loader refuses the rest, that is no failure. */
@@ -75,7 +85,7 @@ public final class ScenarioGenerator {
         }
     }
 
-    private Document scenario() {
+    private Document scenario(Function<ClusterGenerator, Map<String, Object>> kinds) {
         int millis = draws.oneOf(List.of(600, 1000, 1000, 1500, 2000));
         List<String> clients = IntStream.rangeClosed(1, draws.oneOf(List.of(1, 2, 2, 3, 3)))
                 .mapToObj(i -> "c" + i)
@@ -87,7 +97,7 @@ public final class ScenarioGenerator {
                 draws.between(1, 9999),
                 "duration",
                 millis + 500 + "ms"));
-        Map<String, Object> kind = clusters.kind();
+        Map<String, Object> kind = kinds.apply(clusters);
         String system = kind.getOrDefault("system", "").toString();
         for (int attempt = 1; ; attempt++) {
             Map<String, Object> sized = clusters.sized(kind);
