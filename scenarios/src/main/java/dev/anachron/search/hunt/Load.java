@@ -109,11 +109,13 @@ final class Load {
         if (subject.scope.keeps(Scope.Part.LOAD) || count != calm.clients().size() || count == 0) {
             return frame;
         }
-        long gapNanos = Math.max(
-                3 * scales.latencyNanos(),
+        // Clients that outpace the disks would keep a correct cluster from serving.
+long stepNanos = Math.max(scales.latencyNanos(), calm.cluster().work().diskWrite().typicalNanos());
+long gapNanos = Math.max(
+                3 * stepNanos,
                 scales.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
         long retryNanos = Times.rounded(Math.max(
-                12 * scales.latencyNanos(),
+                12 * stepNanos,
                 subject.longestTimeoutNanos() * random.pick(List.of(1, 3, 10)) / 10));
         String reads = random.pick(List.of("20%", "50%", "50%", "80%"));
         boolean oneKey = random.chance(0.7)
@@ -127,7 +129,7 @@ final class Load {
             Tree.Mapping client = client(frame, i + 1);
             ClientPlan plan = calm.clients().get(i);
             if (plan.workload() != null && !plan.hasSession()) {
-                long hastyNanos = Times.rounded(8 * scales.latencyNanos());
+                long hastyNanos = Times.rounded(8 * stepNanos);
                 long timeoutNanos =
                         Times.rounded(retryNanos * (calm.cluster().nodes().size() + 2));
                 if (subject.scope.keeps(Scope.Part.RETRIES)) {

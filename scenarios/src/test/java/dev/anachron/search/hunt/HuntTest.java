@@ -1,5 +1,6 @@
 package dev.anachron.search.hunt;
 
+import dev.anachron.base.SimTime;
 import java.util.stream.Stream;
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.process.Pause;
@@ -138,13 +139,21 @@ class HuntTest {
         assertThat(statistics.tested()).containsOnlyKeys("durability");
     }
 
-    @Test
-void pausesEndInBothOrders() throws Exception {
-Subject subject = new Subject(scenario("raft", ""), Scope.OPEN);
+    private static Stream<Setup> experiments(Draft scenario) throws Exception {
+Subject subject = new Subject(scenario, Scope.OPEN);
 RandomStream random = RandomStream.root(1);
-Stream<Boolean> timersFirst = Stream.generate(() -> new FaultSampler(Configuration.draw(subject, random), subject.calibration.vocabulary, random).fresh()).limit(60)
-.flatMap(one -> new ExperimentReader(subject).setup(one).orElseThrow().faults().stream())
-.flatMap(one -> one.fault() instanceof Pause pause ? Stream.of(pause.timersFirst()) : Stream.empty());
+return Stream.generate(() -> new FaultSampler(Configuration.draw(subject, random), subject.calibration.vocabulary, random).fresh()).limit(60)
+.map(one -> new ExperimentReader(subject).setup(one).orElseThrow());
+}
+
+@Test
+void clientsWaitLongerThanAWriteTakesOnSlowDisks() throws Exception {
+assertThat(experiments(scenario("raft", "").with("cluster.disk.write", "20ms")).flatMap(one -> one.clients().stream()).mapToLong(one -> one.settings().timeoutNanos()).min().orElseThrow()).isGreaterThan(2 * SimTime.millis(20));
+}
+
+@Test
+void pausesEndInBothOrders() throws Exception {
+Stream<Boolean> timersFirst = experiments(scenario("raft", "")).flatMap(one -> one.faults().stream()).flatMap(one -> one.fault() instanceof Pause pause ? Stream.of(pause.timersFirst()) : Stream.empty());
 assertThat(timersFirst).contains(true, false);
 }
 
