@@ -74,11 +74,13 @@ class ParallelFlushTest {
             throws Exception {
         Numbers run = Experiment.ofText("""
                 duration: 3s
-                cluster: { protocol: %s, nodes: %d, settings: { parallel-flush: true, %s } }
-                clients: [{ name: w, sees: n1, retry: 5s, timeout: 5s }, { name: r, sees: n%2$d, consistency: %s }]
+                cluster: { protocol: %s, nodes: %d, settings: { parallel-flush: true, group-commit: true, %s } }
+                network: { latency: 1ms }
+                clients: [{ name: w, count: 2, sees: n1, retry: 5s, timeout: 5s }, { name: r, sees: n%2$d, consistency: %s }]
                 script:
-                  - { at: 1s, client: w, write: { x: 1 } }
-                  - { at: 2s, client: w, write: { x: 2 } }
+                  - { at: 1s, client: w1, write: { x: 1 } }
+                  - { at: 2s, client: w1, write: { x: 2 } }
+                  - { at: 2s, client: w2, write: { x: 3 } }
                   - { at: 2050ms, client: r, read: x }
                 faults:
                   - { at: 1500ms, disk: { on: n1, slow: 100ms } }

@@ -25,9 +25,9 @@ measured:
   against: etcd 3.4.23 with jetcd
   method: "`anachron run docs/real/etcd-dethroned.yaml --on real --runs 5` on two shared cores, and the same with a crash in place of the partition."
   figures:
-    - ["leader cut off: failover", "1.20 s (0.92 to 1.74)", "1.21 s (0.97 to 1.86)", "1 %"]
-    - ["leader killed: failover", "1.06 s (0.96 to 1.58)", "1.21 s (0.97 to 1.86)", "14 %"]
-    - ["leader cut off: stale serializable reads", "41 % (38 to 49)", "47 % (40 to 57)", "15 %"]
+    - ["leader cut off: failover", "1.20 s (0.92 to 1.74)", "1.26 s (0.99 to 1.83)", "5 %"]
+    - ["leader killed: failover", "1.06 s (0.96 to 1.58)", "1.26 s (0.99 to 1.83)", "18 %"]
+    - ["leader cut off: stale serializable reads", "41 % (38 to 49)", "45.5 % (40 to 54)", "11 %"]
     - ["lost writes, and stale linearizable reads", "none", "none", "none"]
 left-out:
   - "Any member takes a linearizable read or a write there and passes it on; here the client asks the leader itself."
