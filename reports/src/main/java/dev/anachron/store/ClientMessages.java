@@ -1,8 +1,5 @@
 package dev.anachron.store;
 
-import dev.anachron.spi.SessionMessage.Watch;
-import dev.anachron.spi.SessionMessage.Alive;
-import dev.anachron.spi.SessionMessage.Connect;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.VersionVector;
 import dev.anachron.spi.ConsistencyLevel;
@@ -10,6 +7,9 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
+import dev.anachron.spi.SessionMessage.Alive;
+import dev.anachron.spi.SessionMessage.Connect;
+import dev.anachron.spi.SessionMessage.Watch;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,6 @@ import dev.anachron.base.LogRequest;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.base.ZnodeRequest;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,16 +1,16 @@
 package dev.anachron.store;
 
-import java.util.function.Supplier;
-import java.util.Collections;
-import java.util.ArrayList;
-import java.util.List;
-import dev.anachron.spi.Fact;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Reads what {@link Bytes} wrote. */
 final class Cursor {

@@ -1,10 +1,10 @@
 package dev.anachron.store;
 
-import dev.anachron.base.MemberList;
-import dev.anachron.base.OralMessage;
-import dev.anachron.base.NodeId;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
+import dev.anachron.base.MemberList;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.OralMessage;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Timer;

@@ -1,16 +1,16 @@
 package dev.anachron.store;
 
-import dev.anachron.spi.Timer;
-import dev.anachron.spi.Message;
-import dev.anachron.spi.Fact;
-import dev.anachron.base.MemberList;
-import dev.anachron.base.OralMessage;
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
+import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.OralMessage;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Timer;
 
 import java.util.List;
 
@@ -111,7 +111,8 @@ final class Tokens implements Description {
             out.signed(
                     described instanceof Recorded copy
                             ? copy.originalHash
-                            : described.hashCode() ^ described.getClass().getName().hashCode());
+                            : described.hashCode()
+                                    ^ described.getClass().getName().hashCode());
         }
         if ((has & TEXTS) != 0) {
             out.text(described.text());

@@ -26,17 +26,27 @@ public final class FailingSettings {
                 known.stream().filter(one -> one.failure().isEmpty()).toList();
         double least = known.stream().mapToDouble(FailingSettings::share).min().orElse(0);
         return known.stream()
-                .filter(one -> isExact(one) || (working.isEmpty() ? failsLeast(one, least) : isWorseThanAll(one, working))).toList();
-}
+                .filter(one -> isExact(one)
+                        || (working.isEmpty()
+                                ? failsLeast(one, least)
+                                : isWorseThanAll(one, working)))
+                .toList();
+    }
 
-/** Whether failures cannot have flattered its number. */
-private static boolean isExact(Estimate one) {
-return one.failure().isEmpty() || Double.isInfinite(one.mean()) || (one.quantity().countsFailures() && one.quantity().moreIsBetter());
-}
+    /** Whether failures cannot have flattered its number. */
+    private static boolean isExact(Estimate one) {
+        return one.failure().isEmpty()
+                || Double.isInfinite(one.mean())
+                || (one.quantity().countsFailures() && one.quantity().moreIsBetter());
+    }
 
-private static boolean failsLeast(Estimate one, double least) { return share(one) <= Math.min(0.5, 2 * least); }
+    private static boolean failsLeast(Estimate one, double least) {
+        return share(one) <= Math.min(0.5, 2 * least);
+    }
 
-private static boolean isWorseThanAll(Estimate one, List<Estimate> others) { return others.stream().allMatch(other -> isWorse(one, other)); }
+    private static boolean isWorseThanAll(Estimate one, List<Estimate> others) {
+        return others.stream().allMatch(other -> isWorse(one, other));
+    }
 
     private static double share(Estimate one) {
         return one.result().failures().share();

@@ -1,6 +1,5 @@
 package dev.anachron.generated;
 
-import dev.anachron.run.bounded.Symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
@@ -8,6 +7,7 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.protocol.raft.RaftProtocol;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
@@ -56,7 +56,8 @@ class EarlyCommitTest {
         /** A refusal may bring a later term, which it would have to save. */
         @Override
         public boolean handles(Message message) {
-            return message.type().equals("AppendReply") && message.toString().contains("success=true");
+            return message.type().equals("AppendReply")
+                    && message.toString().contains("success=true");
         }
 
         @Override

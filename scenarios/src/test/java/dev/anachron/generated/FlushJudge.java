@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.anachron.house;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -10,6 +9,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -17,18 +17,18 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.anachron.engine.Observer;
-import dev.anachron.engine.Run;
-import dev.anachron.engine.SimulationException;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
-import dev.anachron.load.Source;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.MemberList;
 import dev.anachron.base.OralMessage;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
+import dev.anachron.engine.Observer;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.SimulationException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Problem;
+import dev.anachron.load.Source;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
@@ -156,8 +156,8 @@ class WallsTest {
                     .should()
                     .dependOnClassesThat(resideInAnyPackage(packages("engine"))
                             .and(not(resideInAnyPackage(packages(allowed))))
-                            .and(not(belongToAnyOf(
-                                    Run.class, Observer.class, SimulationException.class))))
+                            .and(not(nameMatching(
+                                    ".*engine\\.(Run|Observer|SimulationException)\\b.*"))))
                     .check(HOUSE);
         }
         noClasses()

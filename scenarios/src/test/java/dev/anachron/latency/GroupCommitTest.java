@@ -79,7 +79,8 @@ class GroupCommitTest {
                         "base",
                         "clients.c.count=" + clients,
                         "measure.from=4500ms",
-                        "cluster.settings.parallel-flush=false", // etcd got it later, in pull request 4753
+                        "cluster.settings.parallel-flush=false", // etcd got it later, in pull
+                        // request 4753
                         "cluster.disk.write=7ms",
                         "cluster.handler-time=188us")
                 .measure("throughput");

@@ -45,7 +45,8 @@ class ParallelFlushTest {
             system: cassandra  | ''                        | QUORUM
             system: etcd       | reads: lease              | linearizable
             """)
-    void readsDoNotWaitForFiveWriters(String cluster, String settings, String level) throws Exception {
+    void readsDoNotWaitForFiveWriters(String cluster, String settings, String level)
+            throws Exception {
         String idle = """
                 duration: 6s
                 measure: { from: 4s }
@@ -70,8 +71,8 @@ class ParallelFlushTest {
             primary-backup | 1 | ''             | strong
             quorum         | 1 | ''             | one
             """)
-    void aReadShowsNothingThatAPowerCutUndoes(String protocol, int nodes, String settings, String level)
-            throws Exception {
+    void aReadShowsNothingThatAPowerCutUndoes(
+            String protocol, int nodes, String settings, String level) throws Exception {
         Numbers run = Experiment.ofText("""
                 duration: 3s
                 cluster: { protocol: %s, nodes: %d, settings: { parallel-flush: true, group-commit: true, %s } }
@@ -85,8 +86,11 @@ class ParallelFlushTest {
                 faults:
                   - { at: 1500ms, disk: { on: n1, slow: 100ms } }
                   - { at: 2080ms, power-cut: all }
-                """.formatted(protocol, nodes, settings, level)).run(1);
-        assertThat(run.dossier().trace().of(TraceEvent.Sent.class)
+                """.formatted(protocol, nodes, settings, level))
+                .run(1);
+        assertThat(run.dossier()
+                        .trace()
+                        .of(TraceEvent.Sent.class)
                         .filter(sent -> sent.to().name().equals("r"))
                         .map(sent -> ((Response.Done) sent.message()).value()))
                 .isEqualTo(List.of(Value.of(1)));

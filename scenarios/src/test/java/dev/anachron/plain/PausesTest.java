@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Simulation;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Overrides;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.load.Source;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -18,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a pause ends. */
 class PausesTest {
-    private static Run run(String cluster, String faults, long seed)
-            throws Exception {
+    private static Run run(String cluster, String faults, long seed) throws Exception {
         String yaml =
                 "{ name: paused, duration: 6s, cluster: %s, clients: [{ name: c, workload: register, rate: 20/s }], faults: %s }"
                         .formatted(cluster, faults);

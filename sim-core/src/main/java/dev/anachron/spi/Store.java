@@ -9,9 +9,6 @@ import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.base.ZnodeRequest.Verb;
 import dev.anachron.spi.internal.UndoLog;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.anachron.trace;
 
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.FinalState;
 import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

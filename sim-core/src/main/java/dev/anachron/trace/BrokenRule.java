@@ -17,6 +17,7 @@ public record BrokenRule(long atNanos, String reason, String step, List<Noted> f
     }
 
     BrokenRule asKeptIn(Events events) {
-        return new BrokenRule(atNanos, reason, step, facts.stream().map(events::asKept).toList());
+        return new BrokenRule(
+                atNanos, reason, step, facts.stream().map(events::asKept).toList());
     }
 }

@@ -1,8 +1,8 @@
 package dev.anachron.trace;
 
-import java.util.LinkedHashMap;
 import dev.anachron.spi.StepRule;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

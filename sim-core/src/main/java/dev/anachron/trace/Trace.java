@@ -62,7 +62,8 @@ public record Trace(
 
     /** The same trace with this state at the end. */
     public Trace with(Aftermath found) {
-        return new Trace(events, hash, shards, visibility, found.asKeptIn(events), reasons, log, journal);
+        return new Trace(
+                events, hash, shards, visibility, found.asKeptIn(events), reasons, log, journal);
     }
 
     /** The same trace with these words of its nodes. */

@@ -110,10 +110,10 @@ final class Load {
             return frame;
         }
         // Clients that outpace the disks would keep a correct cluster from serving.
-long stepNanos = Math.max(scales.latencyNanos(), calm.cluster().work().diskWrite().typicalNanos());
-long gapNanos = Math.max(
-                3 * stepNanos,
-                scales.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
+        long stepNanos = Math.max(
+                scales.latencyNanos(), calm.cluster().work().diskWrite().typicalNanos());
+        long gapNanos =
+                Math.max(3 * stepNanos, scales.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
         long retryNanos = Times.rounded(Math.max(
                 12 * stepNanos,
                 subject.longestTimeoutNanos() * random.pick(List.of(1, 3, 10)) / 10));

@@ -1,12 +1,12 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.load.yaml.Tree;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.load.Draft;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.ScriptStep;
@@ -93,7 +93,8 @@ final class Scripting {
         for (int i = 1; i <= scripted.frame().size("faults"); i++) {
             String fault = "faults." + i;
             boolean timersFirst =
-                    scripted.frame().at(fault + ".pause") instanceof Tree.Mapping pause && pause.value("timers-first") != null;
+                    scripted.frame().at(fault + ".pause") instanceof Tree.Mapping pause
+                            && pause.value("timers-first") != null;
             String paused = scripted.frame().text(fault + (timersFirst ? ".pause.on" : ".pause"));
             for (ScriptStep step : scripted.steps()) {
                 if (Candidate.isLocked(step.command())

@@ -8,6 +8,7 @@ settings:
   order: { is: read-first, source: "Replication and conflict model: all nodes choose the same winner of conflicting revisions (https://docs.couchdb.org/en/3.5.1/replication/conflicts.html). couch_doc.erl, to_doc_info_path: the longer history wins, but a deleted revision loses to a live one" }
   read-repair: { is: async, source: "fabric_doc_open.erl: a read updates copies that are behind, after the answer if they are merely older" }
   anti-entropy: { is: 1s, source: "ours: copies of a shard are synchronized after each change; here each node compares itself with another one this often" }
+  parallel-flush: { is: true, source: "Technical overview, ACID properties: readers never have to wait on writers (https://docs.couchdb.org/en/stable/intro/overview.html)" }
 levels:
   "r=1": { reads: one, source: "Cluster theory: r and w can be set for a request" }
   "w=1": { writes: one, source: "Cluster theory, as above" }
@@ -21,4 +22,3 @@ left-out:
   - "A write that fewer nodes than the quorum have saved is answered with 202, and a read that fewer answer returns the best copy (fabric_doc_open.erl). Here both have no answer, unless they ask for r=1 or w=1."
   - "Replication between clusters and with PouchDB, views, shards."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."
-  - "Reads wait for a node's flush here, unless the scenario sets parallel-flush. The real system was not compared."

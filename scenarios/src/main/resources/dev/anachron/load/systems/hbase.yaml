@@ -9,6 +9,7 @@ settings:
   fencing: { is: lease, source: "ours: a region server without a ZooKeeper session stops itself" }
   backup-ahead: { is: resyncs, source: "ours: replicas serve the primary's files and have none of their own, so they cannot keep what it has lost" }
   group-commit: { is: true, source: "FSHLog: one sync releases all handlers whose edits it covers" }
+  parallel-flush: { is: true, source: "MultiVersionConcurrencyControl: readers ignore the entries of writes that are not committed yet" }
 levels:
   STRONG:
     reads: strong
@@ -24,4 +25,3 @@ left-out:
   - { matters-for: { reads: [TIMELINE] }, is: "A TIMELINE read asks the nearest node here. HBase asks the primary first, and the replicas only after 10 ms." }
   - "There, ZooKeeper and HDFS are separate, and the primary alone serves STRONG reads and writes. Here the nodes stand in for both, so a primary and a failover need a majority of them: with both replicas down nothing is answered, and two nodes cannot fail over."
   - "Regions, HDFS, the master, and the time that it takes to split the log of a lost server."
-  - "Reads wait for a node's flush here, unless the scenario sets parallel-flush. The real system was not compared."

@@ -1,6 +1,5 @@
 package dev.anachron.cli.run;
 
-import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,8 +65,8 @@ class SameBytesWithAnyHeapTest {
     void pageAndTerminalAreTheSame(String protocol) throws Exception {
         assertThat(STORIES).containsKey(protocol);
         String yaml = Files.readString(SAMPLES.resolve(STORIES.get(protocol) + ".yaml"));
-        Scenario scenario =
-                ScenarioLoader.load(new Source("story.yaml", yaml), Overrides.NONE).scenario();
+        Scenario scenario = ScenarioLoader.load(new Source("story.yaml", yaml), Overrides.NONE)
+                .scenario();
         try (TraceStores memory = new TraceStores(folder, Integer.MAX_VALUE)) {
             Report kept = report(scenario, memory);
             Judged first = kept.variants().get(0);
@@ -78,7 +78,8 @@ class SameBytesWithAnyHeapTest {
                 try (TraceStores disk = new TraceStores(folder, room)) {
                     Map<String, String> actual = outputs(report(scenario, disk));
                     assertThat(expected.keySet())
-                            .filteredOn(name -> !Objects.equals(expected.get(name), actual.get(name)))
+                            .filteredOn(
+                                    name -> !Objects.equals(expected.get(name), actual.get(name)))
                             .as("outputs of %s that differ with room for %d events", protocol, room)
                             .isEmpty();
                 }

@@ -1,12 +1,11 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-import dev.anachron.base.RandomStream;
-import dev.anachron.fault.process.Pause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.fault.process.Pause;
 import dev.anachron.load.Draft;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Catalogues;
@@ -29,6 +28,7 @@ import dev.anachron.sweep.Design.Part;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,24 +140,38 @@ class HuntTest {
     }
 
     private static Stream<Setup> experiments(Draft scenario) throws Exception {
-Subject subject = new Subject(scenario, Scope.OPEN);
-RandomStream random = RandomStream.root(1);
-return Stream.generate(() -> new FaultSampler(Configuration.draw(subject, random), subject.calibration.vocabulary, random).fresh()).limit(60)
-.map(one -> new ExperimentReader(subject).setup(one).orElseThrow());
-}
+        Subject subject = new Subject(scenario, Scope.OPEN);
+        RandomStream random = RandomStream.root(1);
+        return Stream.generate(() -> new FaultSampler(
+                                Configuration.draw(subject, random),
+                                subject.calibration.vocabulary,
+                                random)
+                        .fresh())
+                .limit(60)
+                .map(one -> new ExperimentReader(subject).setup(one).orElseThrow());
+    }
 
-@Test
-void clientsWaitLongerThanAWriteTakesOnSlowDisks() throws Exception {
-assertThat(experiments(scenario("raft", "").with("cluster.disk.write", "20ms")).flatMap(one -> one.clients().stream()).mapToLong(one -> one.settings().timeoutNanos()).min().orElseThrow()).isGreaterThan(2 * SimTime.millis(20));
-}
+    @Test
+    void clientsWaitLongerThanAWriteTakesOnSlowDisks() throws Exception {
+        assertThat(experiments(scenario("raft", "").with("cluster.disk.write", "20ms"))
+                        .flatMap(one -> one.clients().stream())
+                        .mapToLong(one -> one.settings().timeoutNanos())
+                        .min()
+                        .orElseThrow())
+                .isGreaterThan(2 * SimTime.millis(20));
+    }
 
-@Test
-void pausesEndInBothOrders() throws Exception {
-Stream<Boolean> timersFirst = experiments(scenario("raft", "")).flatMap(one -> one.faults().stream()).flatMap(one -> one.fault() instanceof Pause pause ? Stream.of(pause.timersFirst()) : Stream.empty());
-assertThat(timersFirst).contains(true, false);
-}
+    @Test
+    void pausesEndInBothOrders() throws Exception {
+        Stream<Boolean> timersFirst = experiments(scenario("raft", ""))
+                .flatMap(one -> one.faults().stream())
+                .flatMap(one -> one.fault() instanceof Pause pause
+                        ? Stream.of(pause.timersFirst())
+                        : Stream.empty());
+        assertThat(timersFirst).contains(true, false);
+    }
 
-@Test
+    @Test
     void settingsChangeOnlyOnRequest() throws Exception {
         Draft raft = scenario("raft", "");
         assertThat(run(raft, Scope.of(List.of("linearizable")), 100).failedRuns())

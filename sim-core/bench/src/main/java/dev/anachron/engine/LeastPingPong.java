@@ -29,7 +29,7 @@ public final class LeastPingPong {
     private long sent;
 
     /** The next arrival of one ball. */
-    private final class Arrival implements Event {
+    private final class Arrival extends Event {
         private Ball ball = new Ball(0, 0);
         private long number;
 

@@ -19,7 +19,7 @@ public final class OurHold implements HoldModel {
     private final Delays delays = new Delays();
 
     /** What happens to each that is pending: it is scheduled again. */
-    private final class Hop implements Event {
+    private final class Hop extends Event {
         private final int kind;
 
         Hop(int kind) {

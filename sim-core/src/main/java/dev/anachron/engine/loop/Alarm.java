@@ -3,7 +3,7 @@ package dev.anachron.engine.loop;
 import dev.anachron.base.SimTime;
 
 /** An event that can be moved or cancelled. Its earlier places in the queue remain, and are ignored. */
-public abstract class Alarm implements Event {
+public abstract class Alarm extends Event {
     private final EventLoop loop;
     private long atNanos = SimTime.NEVER;
     private long sequence = EventLoop.NOT_SCHEDULED;

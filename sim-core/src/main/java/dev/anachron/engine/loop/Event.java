@@ -1,9 +1,9 @@
 package dev.anachron.engine.loop;
 
-/** Something that happens at an instant of virtual time. */
-public interface Event {
-    void happen();
+/** Something that happens at an instant of virtual time. It is a class, since Java calls and casts those faster than interfaces. */
+public abstract class Event {
+    public abstract void happen();
 
     /** For messages to people: {@code the timer ElectionTimeout of n1}. */
-    String text();
+    public abstract String text();
 }

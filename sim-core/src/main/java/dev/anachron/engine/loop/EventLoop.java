@@ -26,13 +26,6 @@ public final class EventLoop {
 
     private long nextLink;
 
-    private record Action(String text, Runnable action) implements Event {
-        @Override
-        public void happen() {
-            action.run();
-        }
-    }
-
     public EventLoop(long endNanos) {
         if (endNanos < 0 || endNanos > SimTime.LAST) {
             throw new IllegalArgumentException("a run of " + endNanos + "ns");
@@ -68,7 +61,17 @@ public final class EventLoop {
     }
 
     public void at(long atNanos, String text, Runnable action) {
-        at(atNanos, new Action(text, action));
+        at(atNanos, new Event() {
+            @Override
+            public void happen() {
+                action.run();
+            }
+
+            @Override
+            public String text() {
+                return text;
+            }
+        });
     }
 
     /** True time. */

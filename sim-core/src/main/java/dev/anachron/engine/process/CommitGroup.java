@@ -21,7 +21,7 @@ final class CommitGroup {
     private int room;
 
     /** A message among the effects of a handler. */
-    private record Slot(List<Message> messages, int index) {}
+    private record Slot(Effects handler, int index) {}
 
     void add(Effects effects, boolean sharesFlush) {
         handlers.add(effects);
@@ -41,7 +41,10 @@ final class CommitGroup {
         if (hasJustOpened()) {
             room = waiting;
         }
-        handlers.get(handlers.size() - 1).timers.forEach(timers::cancel);
+        Effects latest = handlers.get(handlers.size() - 1);
+        for (int i = 0; i < latest.timerCount; i++) {
+            timers.cancel(latest.timers[i]);
+        }
     }
 
     /** Returns whether one more input may join. */
@@ -65,18 +68,18 @@ final class CommitGroup {
         }
         Map<NodeId, Slot> latest = new LinkedHashMap<>();
         for (Effects handler : handlers) {
-            List<Message> messages = handler.messages;
-            for (int i = 0; i < messages.size(); i++) {
-                if (Effects.REMOVED.equals(messages.get(i))) {
+            Message[] messages = handler.messages;
+            for (int i = 0; i < handler.messageCount; i++) {
+                if (Effects.REMOVED.equals(messages[i])) {
                     continue;
                 }
-                Slot before = latest.put(handler.receivers.get(i), new Slot(messages, i));
+                Slot before = latest.put(handler.receivers[i], new Slot(handler, i));
                 Message both = before == null
                         ? null
-                        : node.combine(before.messages.get(before.index), messages.get(i));
+                        : node.combine(before.handler.messages[before.index], messages[i]);
                 if (before != null && both != null) {
-                    before.messages.set(before.index, Effects.REMOVED);
-                    messages.set(i, both);
+                    before.handler.messages[before.index] = Effects.REMOVED;
+                    messages[i] = both;
                 }
             }
         }

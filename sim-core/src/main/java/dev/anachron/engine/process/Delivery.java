@@ -12,7 +12,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** A message: an event while it travels, and an input when it has arrived. It is then reused, so that sending creates no object. */
-public final class Delivery implements Event, Input {
+public final class Delivery extends Event implements Input {
     private final Deque<Delivery> unused;
     NodeId from;
     private SimProcess to;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What one handler has asked for, until it is applied. The lists are reused and read by index, so that a step creates no object. */
+/** What one handler has asked for, until it is applied. Arrays make a run faster than lists would; elements beyond a count are left over. */
 final class Effects {
     static final long CANCEL = -1;
 
@@ -22,12 +22,12 @@ final class Effects {
     /** A step of a transaction, for the journal. */
     record Step(AttemptId attempt, TransactionStep step) {}
 
-    final List<Durable> saves = new ArrayList<>();
     final List<Step> steps = new ArrayList<>();
-    final List<Fact> facts = new ArrayList<>();
-    final List<NodeId> receivers = new ArrayList<>();
-    final List<Message> messages = new ArrayList<>();
-    final List<Timer> timers = new ArrayList<>();
+    Durable[] saves = new Durable[4];
+    Fact[] facts = new Fact[4];
+    NodeId[] receivers = new NodeId[4];
+    Message[] messages = new Message[4];
+    Timer[] timers = new Timer[4];
 
     /** The delay of each timer, or {@link #CANCEL}. */
     long[] delaysNanos = new long[4];
@@ -35,25 +35,53 @@ final class Effects {
     /** The number of the input that the handler got. */
     int cause;
 
-    void addTimer(Timer timer, long delayNanos) {
-        if (timers.size() == delaysNanos.length) {
-            delaysNanos = Arrays.copyOf(delaysNanos, 2 * delaysNanos.length);
+    int saveCount;
+    int factCount;
+    int messageCount;
+    int timerCount;
+
+    void save(Durable durable) {
+        if (saveCount == saves.length) {
+            saves = Arrays.copyOf(saves, 2 * saveCount);
         }
-        delaysNanos[timers.size()] = delayNanos;
-        timers.add(timer);
+        saves[saveCount++] = durable;
+    }
+
+    void note(Fact fact) {
+        if (factCount == facts.length) {
+            facts = Arrays.copyOf(facts, 2 * factCount);
+        }
+        facts[factCount++] = fact;
+    }
+
+    void send(NodeId to, Message message) {
+        if (messageCount == messages.length) {
+            receivers = Arrays.copyOf(receivers, 2 * messageCount);
+            messages = Arrays.copyOf(messages, 2 * messageCount);
+        }
+        receivers[messageCount] = to;
+        messages[messageCount++] = message;
+    }
+
+    void addTimer(Timer timer, long delayNanos) {
+        if (timerCount == timers.length) {
+            timers = Arrays.copyOf(timers, 2 * timerCount);
+            delaysNanos = Arrays.copyOf(delaysNanos, 2 * timerCount);
+        }
+        timers[timerCount] = timer;
+        delaysNanos[timerCount++] = delayNanos;
     }
 
     /** Whether the handler did anything beside setting timers. */
     boolean isSeen() {
-        return saves.size() + messages.size() + facts.size() > 0;
+        return saveCount + messageCount + factCount > 0;
     }
 
     void clear() {
-        saves.clear();
+        saveCount = 0;
+        factCount = 0;
+        messageCount = 0;
+        timerCount = 0;
         steps.clear();
-        facts.clear();
-        receivers.clear();
-        messages.clear();
-        timers.clear();
     }
 }

@@ -10,6 +10,7 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.step.NodeSteps;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class Handlers {
     @Nullable
     Effects runWithoutSaves(Input input) {
         Effects effects = run(input);
-        if (effects != null && !effects.saves.isEmpty()) {
+        if (effects != null && effects.saveCount > 0) {
             throw new SimulationException(
                     loop.nowNanos(),
                     process.id + " saves while " + input.doing()
@@ -92,15 +93,15 @@ public final class Handlers {
         context.sender()
                 .inOneBatch(() -> group.handlers.forEach(held -> {
                     recorder.causedBy(held.cause);
-                    for (int i = 0; i < held.messages.size(); i++) {
-                        NodeId to = held.receivers.get(i);
-                        Message message = held.messages.get(i);
+                    for (int i = 0; i < held.messageCount; i++) {
+                        NodeId to = held.receivers[i];
+                        Message message = held.messages[i];
                         if (Effects.REMOVED.equals(message) || waiting.contains(to)) {
                             continue;
                         }
                         if (ask("during a flush", () -> node.sendsEarly(message))) {
-                            context.sender()
-                                    .send(process, to, held.messages.set(i, Effects.REMOVED));
+                            held.messages[i] = Effects.REMOVED;
+                            context.sender().send(process, to, message);
                         } else {
                             waiting.add(to);
                         }
@@ -121,23 +122,24 @@ public final class Handlers {
     /** Records the saves and facts, sets the timers and sends the messages. */
     void apply(Effects done) {
         recorder.causedBy(done.cause);
-        for (int i = 0; i < done.saves.size(); i++) {
-            recorder.saved(process.party, done.saves.get(i), process.disk.flushedNanos());
+        for (int i = 0; i < done.saveCount; i++) {
+            recorder.saved(process.party, done.saves[i], process.disk.flushedNanos());
         }
         for (int i = 0; i < done.steps.size() && recorder.causes != null; i++) {
             Effects.Step one = done.steps.get(i);
             recorder.causes.step(
                     loop.nowNanos(), process.id, done.cause, one.attempt(), one.step());
         }
-        for (int i = 0; i < done.facts.size(); i++) {
-            recorder.noted(process.party, withLead(done.facts.get(i)));
+        for (int i = 0; i < done.factCount; i++) {
+            recorder.noted(process.party, withLead(done.facts[i]));
         }
-        for (int i = 0; i < done.timers.size(); i++) {
-            process.timers.setOrCancel(done.timers.get(i), done.delaysNanos[i]);
+        for (int i = 0; i < done.timerCount; i++) {
+            process.timers.setOrCancel(done.timers[i], done.delaysNanos[i]);
         }
-        for (int i = 0; i < done.messages.size(); i++) {
-            if (!Effects.REMOVED.equals(done.messages.get(i))) {
-                context.sender().send(process, done.receivers.get(i), done.messages.get(i));
+        for (int i = 0; i < done.messageCount; i++) {
+            Message message = done.messages[i];
+            if (!Effects.REMOVED.equals(message)) {
+                context.sender().send(process, done.receivers[i], message);
             }
         }
         done.clear();
@@ -177,7 +179,7 @@ public final class Handlers {
         Effects effects = new Effects();
         unrecorded.effects = effects;
         node.start(unrecorded);
-        return effects.facts;
+        return Arrays.asList(effects.facts).subList(0, effects.factCount);
     }
 
     public NodeState state() {

@@ -46,14 +46,14 @@ public final class ProcessDisk {
     }
 
     /** Begins to write; returns false if the disk is full, which crashes the node. */
-    boolean write(List<Durable> saves) {
-        if (!saves.isEmpty() && !fullBy.isEmpty()) {
+    boolean write(Effects effects) {
+        if (effects.saveCount > 0 && !fullBy.isEmpty()) {
             faults.count(fullBy.last(), "writesFailed");
             context.supervisor().diskFull(owner, fullBy.last());
             return false;
         }
-        for (int i = 0; i < saves.size(); i++) {
-            records.write(saves.get(i));
+        for (int i = 0; i < effects.saveCount; i++) {
+            records.write(effects.saves[i]);
         }
         return true;
     }

@@ -49,9 +49,8 @@ final class ProcessOutbox implements Outbox, Journal, RuleLog {
 
     @Override
     public void send(NodeId to, Message message) {
-        Effects open = checked(to, "receiver of a message");
-        checked(message, "message").messages.add(message);
-        open.receivers.add(to);
+        checked(to, "receiver of a message");
+        checked(message, "message").send(to, message);
     }
 
     @Override
@@ -70,12 +69,12 @@ final class ProcessOutbox implements Outbox, Journal, RuleLog {
 
     @Override
     public void save(Durable durable) {
-        checked(durable, "value to save").saves.add(durable);
+        checked(durable, "value to save").save(durable);
     }
 
     @Override
     public void note(Fact fact) {
-        checked(fact, "fact").facts.add(fact);
+        checked(fact, "fact").note(fact);
     }
 
     @Override

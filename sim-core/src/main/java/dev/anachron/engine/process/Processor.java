@@ -15,6 +15,8 @@ public final class Processor {
     /** A factor by which work takes longer, and its fault. */
     private record Slowness(int fault, double times) {}
 
+    private static final long VARIES = -1;
+
     private final SimProcess process;
     private final Work work;
     private final EventLoop loop;
@@ -22,6 +24,9 @@ public final class Processor {
     private final RandomStream random;
     private final List<Slowness> slow = new ArrayList<>();
     private final Job job;
+
+    /** The time of every handler, or {@link #VARIES}. */
+    private final long handlerNanos;
 
     /** Runs beside the job if a fault waits for the middle of a handler. */
     private final Job firstHalf;
@@ -34,6 +39,9 @@ public final class Processor {
         // A constant time draws nothing, and needs no stream that would be in the hash.
         RandomStream root = context.random();
         this.random = work.varies() ? root.child("handler").child(process.id.name()) : root;
+        this.handlerNanos = work.varies() || !work.byType().isEmpty()
+                ? VARIES
+                : work.handler().sampleNanos(random);
         this.firstHalf = new Job(process.id, loop, () -> process.life.reachedMiddleOfHandler());
         this.job = new Job(process.id, loop, () -> {
             process.workDone();
@@ -47,19 +55,21 @@ public final class Processor {
 
     /** Calls {@link SimProcess#workDone} when the time for this input has passed. */
     void work(Input input, Effects effects, boolean flushes) {
-        if (input instanceof Delivery delivery) {
-            Latency latency = work.byType().isEmpty()
-                    ? work.handler()
-                    : work.byType().getOrDefault(delivery.message.type(), work.handler());
-            delivery.recycle();
-            takeTime(latency.sampleNanos(random), flushes);
-        } else if (input instanceof Timers.Timeout due
-                && !due.timer.isTraced()
-                && !effects.isSeen()) {
+        if (input instanceof Timers.Timeout due && !effects.isSeen() && !due.timer.isTraced()) {
             process.workDone(); // it took no time, since it did nothing
-        } else {
-            takeTime(work.handler().sampleNanos(random), flushes);
+            return;
         }
+        long nanos = handlerNanos == VARIES ? latency(input).sampleNanos(random) : handlerNanos;
+        if (input instanceof Delivery delivery) {
+            delivery.recycle();
+        }
+        takeTime(nanos, flushes);
+    }
+
+    private Latency latency(Input input) {
+        return input instanceof Delivery delivery && !work.byType().isEmpty()
+                ? work.byType().getOrDefault(delivery.message.type(), work.handler())
+                : work.handler();
     }
 
     void awaitFlush() {
@@ -69,8 +79,9 @@ public final class Processor {
     /** Lets another job take the time of a flush. */
     void startFlush(Job flush) {
         long nanos = slowed(process.disk.drawFlushNanos());
-        recorder.load.works(process.party.index(), nanos, nanos);
-        flush.begin(nanos, process.disk.beginFlush(loop.nowNanos(), nanos, true));
+        boolean stalls = process.disk.beginFlush(loop.nowNanos(), nanos, true);
+        recorder.load.works(process.party.index(), nanos, nanos, stalls);
+        flush.begin(nanos, stalls);
     }
 
     private List<Job> jobs() {
@@ -81,10 +92,10 @@ public final class Processor {
         long drawnNanos = flushes ? process.disk.drawFlushNanos() : 0;
         long nanos = slowed(SimTime.plus(handlerNanos, drawnNanos));
         long flushNanos = Math.min(nanos, drawnNanos);
-        recorder.load.works(process.party.index(), nanos, flushNanos);
-        if (flushes
-                && process.disk.beginFlush(
-                        loop.nowNanos() + nanos - flushNanos, flushNanos, false)) {
+        boolean stalls = flushes
+                && process.disk.beginFlush(loop.nowNanos() + nanos - flushNanos, flushNanos, false);
+        recorder.load.works(process.party.index(), nanos, flushNanos, stalls);
+        if (stalls) {
             job.begin(nanos, true);
         } else if (!process.life.pausesWithin.isEmpty()) {
             job.begin(nanos, false);
@@ -111,7 +122,7 @@ public final class Processor {
     }
 
     void abort() {
-        recorder.load.crashed(process.party.index());
+        recorder.load.dropRest(process.party.index());
         jobs().forEach(Job::abort);
         firstHalf.abort();
     }

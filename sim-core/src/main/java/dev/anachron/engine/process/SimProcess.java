@@ -103,7 +103,7 @@ public final class SimProcess {
             return;
         }
         Effects effects = handlers.run(input);
-        if (effects == null || !disk.write(effects.saves)) {
+        if (effects == null || !disk.write(effects)) {
             return; // the timer was cancelled, or the node has crashed
         }
         pending.add(effects, disk.needsFlush() && (life.commitsInGroups() || background != null));
@@ -124,7 +124,10 @@ public final class SimProcess {
 
     /** Saves, and then sends. */
     void endStep() {
-        disk.completeWrites();
+        if (disk.records.isWriting()) {
+            disk.completeWrites();
+            recorder.load.flushed(party.index());
+        }
         handlers.apply(pending);
         life.stepEnded();
     }

@@ -31,6 +31,10 @@ public final class Timers {
     private final Recorder recorder;
     private final Consumer<Input> whenDue;
     private final Map<Timer, Timeout> timeouts = new LinkedHashMap<>();
+
+    /** The one that was set last, which is usually the next, too. */
+    private @Nullable Timeout latest;
+
     private int pruneAt;
     private long settings;
 
@@ -136,10 +140,11 @@ public final class Timers {
 
     /** Sets a timer for an instant of this process's own clock. */
     public void arm(Timer timer, long localDueNanos) {
-        Timeout one = timeouts.get(timer);
+        Timeout one = find(timer);
         if (one == null || one.waiting) {
             one = replace(timer);
         }
+        latest = one;
         one.generation = ++settings;
         one.armed = true;
         one.cause = recorder.cause();
@@ -161,7 +166,11 @@ public final class Timers {
     }
 
     void cancel(Timer timer) {
-        disarm(timeouts.get(timer));
+        disarm(find(timer));
+    }
+
+    private @Nullable Timeout find(Timer timer) {
+        return latest != null && latest.timer == timer ? latest : timeouts.get(timer);
     }
 
     private static void disarm(@Nullable Timeout one) {
@@ -173,6 +182,7 @@ public final class Timers {
     void clear() {
         timeouts.values().forEach(Timers::disarm);
         timeouts.clear();
+        latest = null;
     }
 
     /** The timer of that name that is due first is due now; returns whether there is one. */

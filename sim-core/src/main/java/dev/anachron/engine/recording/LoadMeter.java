@@ -99,21 +99,29 @@ public final class LoadMeter {
     }
 
     /** A party begins work whose last part is a flush. */
-    public void works(int party, long nanos, long flushNanos) {
+    public void works(int party, long nanos, long flushNanos, boolean stalls) {
         if (party < nodes.length) {
             OfNode node = nodes[party];
             node.busyUntilNanos = SimTime.plus(loop.nowNanos(), nanos - flushNanos);
             node.processorNanos += loaded.overlapNanos(loop.nowNanos(), node.busyUntilNanos);
-            if (flushNanos > 0) {
+            if (flushNanos > 0 || stalls) {
                 node.flushFromNanos = node.busyUntilNanos;
-                node.flushUntilNanos = SimTime.plus(loop.nowNanos(), nanos);
+                node.flushUntilNanos =
+                        stalls ? SimTime.NEVER : SimTime.plus(loop.nowNanos(), nanos);
                 node.diskNanos += loaded.overlapNanos(node.flushFromNanos, node.flushUntilNanos);
             }
         }
     }
 
+    /** A flush that had stalled has kept the disk busy until now. */
+    public void flushed(int party) {
+        if (party < nodes.length && nodes[party].flushUntilNanos == SimTime.NEVER) {
+            dropRest(party);
+        }
+    }
+
     /** The rest of its work is never done. */
-    public void crashed(int party) {
+    public void dropRest(int party) {
         if (party < nodes.length) {
             OfNode node = nodes[party];
             long now = loop.nowNanos();

@@ -48,6 +48,9 @@ public final class Transport implements ProcessContext.Sender, Network.Carrier {
     /** By the index of the sender, and by the receiver. */
     private final List<Map<NodeId, Route>> routes = new ArrayList<>();
 
+    /** A cache of the routes, since every message needs one. */
+    private final @Nullable Route[] recent = new Route[1024];
+
     /** By the number of a fault, the messages that its rules hold. */
     private final SortedMap<Integer, List<Held>> held = new TreeMap<>();
 
@@ -175,6 +178,16 @@ public final class Transport implements ProcessContext.Sender, Network.Carrier {
     }
 
     private Route route(SimProcess from, NodeId to, Message message) {
+        int slot = (127 * from.party.index() + to.hashCode()) & (recent.length - 1);
+        Route route = recent[slot];
+        if (route == null || !route.from.equals(from.id) || !route.to.id.equals(to)) {
+            route = findRoute(from, to, message);
+            recent[slot] = route;
+        }
+        return route;
+    }
+
+    private Route findRoute(SimProcess from, NodeId to, Message message) {
         Route route = routesOf(from).get(to);
         if (route == null) {
             if (!processes.has(to)) {

@@ -1,7 +1,5 @@
 package dev.anachron.explain.story;
 
-import java.util.TreeMap;
-import java.util.Map;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.NodeClaim;
@@ -19,8 +17,10 @@ import dev.anachron.trace.TraceEvent.TimerFired;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The story of a storm: the faults before it, the loop that feeds it, and whether clients were still served. */
 public final class StormStory {
@@ -73,8 +73,8 @@ public final class StormStory {
     private static String timer(Storm storm, Trace trace) {
         Map<String, Integer> counts = new TreeMap<>();
         trace.of(TimerFired.class)
-                .filter(fired -> fired.atNanos() >= storm.fromNanos()
-                        && fired.node().equals(storm.node()))
+                .filter(fired ->
+                        fired.atNanos() >= storm.fromNanos() && fired.node().equals(storm.node()))
                 .forEach(fired -> counts.merge(type(fired), 1, Integer::sum));
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())

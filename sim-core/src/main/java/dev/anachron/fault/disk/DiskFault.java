@@ -37,7 +37,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                     Setting.flag(
                             "stall",
                             "false",
-                            "Writes wait until the fault ends, and the process with them."),
+                            "Writes wait until the fault ends, and the process with them; see parallel-flush for local reads."),
                     Setting.flag(
                             "full",
                             "false",

@@ -9,6 +9,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionStore;
+
 import java.util.function.BiConsumer;
 
 /** Weak reads, and a leader's phase 2, while the disk flushes. */

@@ -34,8 +34,6 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
-
 /** A node that is proposer, acceptor and learner at once (section 2.5), and serves clients. */
 final class PaxosNode implements Node {
     private static final Described OUTBID = to -> to.word("it had promised a higher ballot");

@@ -16,7 +16,6 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
-import java.util.List;
 
 import java.util.List;
 

@@ -28,7 +28,6 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
-import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 

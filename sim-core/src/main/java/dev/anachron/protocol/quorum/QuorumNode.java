@@ -27,8 +27,6 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
-
 /** A node of a store without a leader: a replica, and the coordinator of the clients that ask it. */
 final class QuorumNode implements Node {
     private static final Timer HANDOFF_DUE = new HandoffDue();

@@ -17,7 +17,6 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-import java.util.List;
 
 import java.util.List;
 

@@ -8,13 +8,6 @@ import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.UndoLog;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,6 +7,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
+
 import java.util.function.BiConsumer;
 
 /** Local reads and replication while the disk flushes (dissertation, section 10.2.1). */
@@ -60,7 +61,8 @@ final class DuringFlush implements ParallelFlush {
 
     private boolean isLocal(Request read) {
         ConsistencyLevel level = read.level();
-        // Other servers may show a committed change already, so a read that promises freshness waits for it.
+        // Other servers may show a committed change already, so a read that promises freshness
+        // waits for it.
         boolean fresh = !server.replica.undo().hasChanged(read.command().key());
         if (RaftNode.isForLeader(level)) {
             return fresh

@@ -36,7 +36,6 @@ import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
-import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 

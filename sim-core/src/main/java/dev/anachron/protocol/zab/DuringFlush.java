@@ -32,7 +32,8 @@ final class DuringFlush implements ParallelFlush {
     public void flushed() {
         epoch = peer.currentEpoch();
         served = peer.isServing();
-        // The leader alone notes the end of a session's locks, so no follower may deliver that first.
+        // The leader alone notes the end of a session's locks, so no follower may deliver that
+        // first.
         announceable =
                 peer.settings.sessionTimeoutNanos() > 0 ? peer.committed() : peer.history.length();
         peer.state().undo().flushed(peer.state().applied());

@@ -31,6 +31,7 @@ import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Timer;
+
 import org.jspecify.annotations.Nullable;
 
 /** A ZAB server: passes each message and timer to the part of the protocol that handles it. */
@@ -123,9 +124,7 @@ final class ZabNode implements Node {
 
     @Override
     public @Nullable ParallelFlush parallelFlush() {
-        return ParallelFlush.isOn(peer.context.settings())
-                ? new DuringFlush(peer, requests)
-                : null;
+        return ParallelFlush.isOn(peer.context.settings()) ? new DuringFlush(peer, requests) : null;
     }
 
     @Override

@@ -20,7 +20,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
-import java.util.List;
 
 import java.util.List;
 

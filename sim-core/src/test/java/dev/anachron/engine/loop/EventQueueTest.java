@@ -22,9 +22,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @net.jqwik.api.Tag("slow")
 class EventQueueTest {
-    private record Named(String text) implements Event {
-        @Override
-        public void happen() {}
+    private static Event named(String text) {
+        return new Event() {
+            @Override
+            public void happen() {}
+
+            @Override
+            public String text() {
+                return text;
+            }
+        };
     }
 
     /** An event: when, and as the how-manieth it was scheduled. */
@@ -46,7 +53,7 @@ class EventQueueTest {
 
     private Planned schedule(long atNanos) {
         Planned planned = new Planned(atNanos, queue.scheduled());
-        queue.schedule(atNanos, new Named("about " + planned.sequence()));
+        queue.schedule(atNanos, named("about " + planned.sequence()));
         return planned;
     }
 
