@@ -240,8 +240,7 @@ public record VariantRow(
 
     private static Expected expected(Judged judged, Judged.Met met) {
         return new Expected(
-                met.met(),
-                Badge.met(met.met()),
+                !met.refuted(), met.met() || met.refuted() ? Badge.met(met.met()) : Badge.open("not with this seed"),
                 met.expectation().written(),
                 met.measured(),
                 judged.idle(met));

@@ -174,7 +174,10 @@ public record Judged(
      *
      * @param measured the result in a few words: {@code violated}, {@code 37}
      */
-    public record Met(Expectation expectation, boolean met, String measured) {}
+    public record Met(Expectation expectation, boolean met, String measured) {
+/** Whether it fails the run. Another seed cannot refute "sometimes". */
+public boolean refuted() { return !met && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED; }
+}
 
     /** This result with a more complete run. */
     public Judged with(Run more) {
@@ -313,7 +316,7 @@ public record Judged(
     private boolean isUnmet(Finding finding) {
         return expectations.stream()
                 .anyMatch(
-                        one -> !one.met() && one.expectation().subject().equals(finding.checker()));
+                        one -> one.refuted() && one.expectation().subject().equals(finding.checker()));
     }
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
@@ -398,7 +401,9 @@ public record Judged(
                 .computeIfAbsent(finding.verdict(), verdict -> Explanation.of(verdict, dossier));
     }
 
-    public boolean met() {
+    public boolean refuted() { return expectations.stream().anyMatch(Met::refuted); }
+
+public boolean met() {
         return expectations.stream().allMatch(Met::met);
     }
 

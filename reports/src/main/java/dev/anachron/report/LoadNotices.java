@@ -39,6 +39,8 @@ import java.util.stream.Stream;
 
 /** What a reader must know before believing the numbers of a run. */
 public final class LoadNotices {
+public static final String SKIPPED = "skipped";
+
     /** A client keeps its rate if it skips less than one request in this many. */
     private static final int SKIPPED_ONE_IN = 10;
 
@@ -163,14 +165,11 @@ public final class LoadNotices {
                         + ": true' in cluster.settings, local reads do not"));
     }
 
-    /** Every client skips requests during an outage, which is no news unless the question is about load. */
+    /** Most clients skip some requests, which is no news unless the question is about load. */
     private static Optional<Notice> rate(Judged judged) {
         Dossier run = judged.dossier();
         if (run.load().skipped().isEmpty()
-                || (!judged.run().faults().isEmpty()
-                        && asked(judged)
-                                .noneMatch(name -> Waits.isLatency(name)
-                                        || SelectedMeasure.wholeOf(name).equals("throughput")))) {
+                || asked(judged).noneMatch(LoadNotices::isOfLoad)) {
             return Optional.empty();
         }
         Interval window = run.load().measuring().window();
@@ -197,7 +196,7 @@ public final class LoadNotices {
             return Optional.empty();
         }
         return Optional.of(new Notice(
-                "skipped",
+                SKIPPED,
                 (behind.size() == 1
                                 ? "the client " + behind.get(0) + " could not keep its"
                                 : Digits.grouped(behind.size()) + " clients could not keep their")
@@ -206,7 +205,11 @@ public final class LoadNotices {
                         + " requests while waiting for answers; 'arrivals: open' sends them all"));
     }
 
-    private static Optional<Notice> survivors(Judged judged) {
+    private static boolean isOfLoad(String measure) {
+return Waits.isLatency(measure) || Stream.of("throughput", "utilisation", "queue", "requests", "messages").anyMatch(measure::startsWith);
+}
+
+private static Optional<Notice> survivors(Judged judged) {
         return judged.variant().expectations().stream()
                 .flatMap(one -> ShownLatency.of(one.subject(), judged.dossier()).stream())
                 .filter(shown -> shown.measure().among() == Among.ANSWERED

@@ -56,6 +56,6 @@ public record Report(
     }
 
     public boolean met() {
-        return variants.stream().allMatch(Judged::met);
+        return variants.stream().noneMatch(Judged::refuted);
     }
 }

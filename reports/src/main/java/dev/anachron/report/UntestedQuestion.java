@@ -157,7 +157,7 @@ final class UntestedQuestion {
 
     private Optional<Caveat> noLaggingReplicaRead() {
         boolean missed = judged.expectations().stream()
-                .anyMatch(one -> !one.met() && needsOldRead(one.expectation().subject()));
+                .anyMatch(one -> one.refuted() && needsOldRead(one.expectation().subject()));
         boolean weakOnly = setup.measuring().about().isEmpty()
                 && !service.writesAnywhere()
                 && !allReadsAreStrong();

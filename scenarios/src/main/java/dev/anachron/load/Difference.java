@@ -34,7 +34,7 @@ public final class Difference {
             ScenarioReader.LENIENT,
             ScenarioReader.BASE_STORY,
             ScenarioReader.ANSWER_SURVIVES,
-            ScenarioReader.WRITTEN_FOR,
+            ScenarioReader.WRITTEN_FOR, ScenarioReader.SOMETIMES_SEED,
             ToldReader.ANSWER,
             ToldReader.ABOUT,
             ToldReader.QUESTIONS,

@@ -1,5 +1,6 @@
 package dev.anachron.load;
 
+import dev.anachron.load.variant.AnotherSeed;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
@@ -371,7 +372,8 @@ public final class ScenarioLoader {
             @Nullable WrittenFor known,
             Problems problems)
             throws InvalidScenarioException {
-        VariantProblems found = new VariantProblems(problems, selected.size());
+        boolean anotherSeed = head.sometimesSeed() != head.seed();
+VariantProblems found = new VariantProblems(problems, selected.size());
         Variants variants = new Variants();
         long seed = head.seed();
         boolean lenient = head.lenient();
@@ -404,9 +406,7 @@ public final class ScenarioLoader {
                         plan.name(),
                         changed ? "" : story,
                         changes(plan),
-                        setup,
-                        content.expectations(),
-                        content.published(),
+                        setup, anotherSeed ? AnotherSeed.expectations(content.expectations()) : content.expectations(), content.published(),
                         resolved.drawn(),
                         changed ? List.of() : content.captions(),
                         SystemInPlace.departures(tree, resolved.tree()),
@@ -476,11 +476,11 @@ public final class ScenarioLoader {
         }
         changed = named(changed, source);
         Long seed = overrides.seed();
-        if (seed == null && changed.value("seed") != null) {
-            return changed;
-        }
-        long written = seed == null ? ScenarioReader.SEED : seed;
-        return changed.with(new Trees(Place.option("--seed")).entry("seed", written));
+        if (seed != null || changed.value("seed") == null) {
+long written = seed == null ? ScenarioReader.SEED : seed;
+changed = changed.with(new Trees(Place.option("--seed")).entry("seed", written));
+}
+return AnotherSeed.marked(root, changed);
     }
 
     /** The tree with a safe name, so that all results and searches that copy it agree on one. */

@@ -169,10 +169,10 @@ public final class Judgement {
         Outcome outcome = Outcome.MET;
         for (Judged judged : report.variants()) {
             for (Met met : judged.expectations()) {
-                if (!met.met() && !undecided(judged, met)) {
+                if (met.refuted() && !undecided(judged, met)) {
                     return Outcome.NOT_MET;
                 }
-                outcome = met.met() ? outcome : Outcome.UNDECIDED;
+                outcome = met.refuted() ? Outcome.UNDECIDED : outcome;
             }
         }
         return outcome;

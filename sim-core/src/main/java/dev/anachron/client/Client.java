@@ -311,7 +311,8 @@ public final class Client implements Node {
             if (isIdle()) {
                 invoke(command, settings.levels().of(command), true, null, out);
             } else if (atRate && (pool == null || !pool.send(command))) {
-                context.log().skipped(settings.id(), command);
+                workload.skipped(command);
+context.log().skipped(settings.id(), command);
             }
         }
         if (atRate) {

@@ -68,13 +68,15 @@ public record Expectation(String subject, Demand demand, Sense sense, Written wr
         }
     }
 
-    /** The seeds to which an expectation applies. The scenario's own seed is always one of them. */
+    /** The seeds to which an expectation applies. */
     public enum Sense {
         /** All seeds. */
         ALWAYS,
         /** Some seeds, including the scenario's own. */
-        SOMETIMES
-    }
+        SOMETIMES,
+/** Some seeds, but this run has another one than the scenario. */
+WITH_ANOTHER_SEED
+}
 
     /** The forms of a demand. */
     public sealed interface Demand {

@@ -28,7 +28,10 @@ public final class Values {
         return ++numbers;
     }
 
-    /** {@code milk}, {@code eggs}, …, and after the last one {@code milk2}. */
+    /** The latest number was not written after all. */
+public void takeBackNumber() { numbers--; }
+
+/** {@code milk}, {@code eggs}, …, and after the last one {@code milk2}. */
     public Value nextGrocery() {
         int round = groceries / GROCERIES.size() + 1;
         String name = GROCERIES.get(groceries++ % GROCERIES.size());

@@ -29,6 +29,9 @@ public interface Workload {
     /** The next command. All random choices come from {@code random}, the client's own stream. */
     Command next(RandomStream random);
 
+    /** The client was busy, and did not send the command that it has just drawn. */
+    default void skipped(Command command) {}
+
     /** Receives the values that all clients of the run share, before the first command. */
     default void share(Values values) {}
 

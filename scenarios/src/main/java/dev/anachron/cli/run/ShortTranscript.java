@@ -1,5 +1,7 @@
 package dev.anachron.cli.run;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
@@ -26,6 +28,9 @@ final class ShortTranscript {
     private final ReportSummary summary;
     private final Layout layout;
     private final Transcript parts;
+
+/** The topics whose advice is the same for all variants, and has been printed. */
+private final Set<String> told = new HashSet<>();
 
     ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
@@ -57,7 +62,7 @@ final class ShortTranscript {
         layout.line("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
-                terminal.faint("variant"), terminal.faint("result"), terminal.faint("violated")));
+                terminal.faint("variant"), terminal.faint("result"), terminal.faint("main violation")));
         report.variants().forEach(judged -> rows.add(row(judged)));
         layout.table(rows);
         layout.line("");
@@ -76,10 +81,10 @@ final class ShortTranscript {
 
     /** A variant with an unmet expectation tells all its stories, since any of them may hold the reason. */
     private void variant(Judged judged, boolean main) {
-        boolean met = judged.met();
+        boolean met = !judged.refuted();
         Optional<Story> story = main && met ? summary.story(judged) : Optional.empty();
         boolean steps = main && met && story.isEmpty() && !Steps.of(judged).isEmpty();
-        List<Transcript.Field> remarks = parts.remarks(judged);
+        List<Transcript.Field> remarks = parts.remarks(judged).stream().filter(one -> !one.name().equals(LoadNotices.SKIPPED) || told.add(one.name())).toList();
         if (met && story.isEmpty() && !steps && remarks.isEmpty()) {
             return;
         }
@@ -110,15 +115,14 @@ final class ShortTranscript {
         return List.of(terminal.bold(judged.variant().name()), result, violated(judged));
     }
 
-    /** The main violation and the number of others. Without any, the number of undecided promises. */
+    /** The main violation. Without any, the number of undecided promises. */
     private String violated(Judged judged) {
         List<String> broken = Findings.names(judged.findings(), Status.INVALID);
         if (broken.isEmpty()) {
             int open = Findings.names(judged.findings(), Status.UNKNOWN).size();
             return open == 0 ? "none" : terminal.doubtful(open + " undecided");
         }
-        String first =
-                judged.shown().map(Finding::checker).filter(broken::contains).orElse(broken.get(0));
-        return broken.size() == 1 ? first : first + " +" + (broken.size() - 1);
+        return judged.shown().map(Finding::checker).filter(broken::contains).orElse(broken.get(0));
+        
     }
 }

@@ -348,7 +348,7 @@ public final class Transcript {
 
     public void unmet(Judged judged) {
         for (Met one : judged.expectations()) {
-            if (!one.met()) {
+            if (one.refuted()) {
                 String text = "expected " + one.expectation().written().infinitive() + ", but "
                         + came(judged, one);
                 field(
@@ -409,7 +409,8 @@ public final class Transcript {
                         .filter(one -> one.met() && judged.idle(one))
                         .count())
                 .sum();
-        String count = (met - untested) + " of " + all + " expectations met"
+        long open = report.variants().stream().flatMap(judged -> judged.expectations().stream()).filter(one -> !one.met() && !one.refuted()).count();
+String count = (met - untested) + " of " + all + " expectations met" + (open == 0 ? "" : ", " + open + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");
         return switch (Judgement.outcome(report)) {
             case MET -> terminal.good(count) + ".";

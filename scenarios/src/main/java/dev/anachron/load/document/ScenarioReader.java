@@ -42,7 +42,8 @@ public final class ScenarioReader {
     public static final String BASE_STORY = "base-story";
 
     public static final String PARAMETERS = "parameters";
-    public static final String WRITTEN_FOR = "written-for";
+    public static final String SOMETIMES_SEED = "sometimes-seed";
+public static final String WRITTEN_FOR = "written-for";
 
     /** The key for the paths whose values do not matter for the truth of the answer. */
     public static final String ANSWER_SURVIVES = "answer-survives";
@@ -150,7 +151,8 @@ public final class ScenarioReader {
                     ANSWER_SURVIVES,
                     Syntax.oneOrMore(Syntax.single()),
                     "Changes after which the answer is still true."),
-            new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
+            new Key(SOMETIMES_SEED, "The seed that must meet expectations with 'sometimes'. Default: 'seed'."),
+new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
             new Key(
                     "variants",
                     Syntax.mapOf(Defined.VARIANT),
@@ -228,7 +230,9 @@ public final class ScenarioReader {
         return top.read("seed", Quantities::whole, SEED);
     }
 
-    /** Whether the scenario runs in spite of the mistakes that earlier releases ran. */
+    public long sometimesSeed() { return top.read(SOMETIMES_SEED, Quantities::whole, seed()); }
+
+/** Whether the scenario runs in spite of the mistakes that earlier releases ran. */
     public boolean lenient() {
         return top.read(LENIENT, SettingsReader::flag, false);
     }

@@ -31,7 +31,7 @@ public final class ExpectReader {
     private static final Pattern COMPARISON = Pattern.compile("(<=|>=|==|<|>|=)\\s*(.*)");
 
     /** The prefix for results that depend on chance: {@code sometimes violated}. */
-    private static final Pattern SOMETIMES = Pattern.compile("^\\s*sometimes\\s+");
+    public static final Pattern SOMETIMES = Pattern.compile("^\\s*sometimes\\s+");
 
     private static final Pattern NEAR = Pattern.compile("([^±+]*?)\\s*(?:±|\\+-)\\s*(.*)");
 

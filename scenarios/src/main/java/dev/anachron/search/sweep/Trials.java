@@ -158,7 +158,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private static List<Cell.Expected> expected(Variant variant) {
         return variant.expectations().stream()
                 .map(expectation -> new Cell.Expected(
-                        expectation.written(), expectation.sense() == Sense.SOMETIMES))
+                        expectation.written(), expectation.sense() != Sense.ALWAYS))
                 .toList();
     }
 

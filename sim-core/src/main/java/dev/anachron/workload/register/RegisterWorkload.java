@@ -120,6 +120,9 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
+public void skipped(Command command) { if (counted && (command instanceof Command.Write || command instanceof Command.CompareAndSet)) { values.takeBackNumber(); } }
+
+@Override
     public boolean conditional() {
         return casShare > 0;
     }
