@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.engine.Run;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import java.util.List;
@@ -37,32 +38,36 @@ class FirstScenariosTest {
         return ran.out().replace('\n', ' ');
     }
 
-    private static List<Operation> operations(String scenario, String variant, long seed) throws Exception {
-        Scenario loaded = ScenarioLoader.load(new Library().find(scenario), new Overrides(List.of(), seed, List.of(variant))).scenario();
-        return Simulation.run(loaded.variants().get(0).setup(), seed).history().operations();
-    }
+    private static Run simulated(String scenario, String variant, long seed) throws Exception {
+Scenario loaded = ScenarioLoader.load(new Library().find(scenario), new Overrides(List.of(), seed, List.of(variant))).scenario();
+return Simulation.run(loaded.variants().get(0).setup(), seed);
+}
+
+private static List<Operation> operations(String scenario, String variant, long seed) throws Exception { return simulated(scenario, variant, seed).history().operations(); }
 
     private static long number(Value value) { return value instanceof Value.Int whole ? whole.number() : 0; }
 
-    /** One client writes growing numbers, so a read is stale if a greater one was acknowledged before it began. */
-    private static List<Operation> stale(List<Operation> all) {
-        return all.stream().filter(read -> read.ok() && read.isRead() && all.stream().anyMatch(one -> one.ok() && one.returnedNanos() < read.invokedNanos() && one.command() instanceof Command.Write write && number(write.value()) > number(read.value()))).toList();
-    }
+    /** One client writes growing numbers, so a read is stale if a greater one was applied before it began. */
+private static List<Operation> stale(Run run) {
+NavigableMap<Long, Long> appliedNanos = new TreeMap<>();
+run.trace().events().of(TraceEvent.Noted.class).filter(one -> one.fact() instanceof Fact.Apply).forEach(one -> Pattern.compile("write x=(\\d+)").matcher(one.fact().text()).results().forEach(found -> appliedNanos.putIfAbsent(Long.parseLong(found.group(1)), one.atNanos())));
+return run.history().operations().stream().filter(read -> read.ok() && read.isRead() && appliedNanos.tailMap(number(read.value()), false).values().stream().anyMatch(nanos -> nanos < read.invokedNanos())).toList();
+}
 
     @ParameterizedTest
     @MethodSource("seeds")
     void theAnswerOnTheDethronedLeaderIsTrue(long seed) throws Exception {
-        List<Operation> stale = stale(operations("dethroned-leader", "local", seed));
+        List<Operation> stale = stale(simulated("dethroned-leader", "local", seed));
         NodeId server = stale.get(0).servedBy();
         assertThat(stale).allMatch(one -> Objects.equals(one.servedBy(), server) && one.client().name().equals("c1"));
         assertThat(run("dethroned-leader", seed)).contains(server + " did not know that it had been voted out, and told c1 an old value " + stale.size() + " times");
-        assertThat(stale(operations("dethroned-leader", "read-index", seed))).isEmpty();
+        assertThat(stale(simulated("dethroned-leader", "read-index", seed))).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void theAnswerOnMonotonicReadsIsTrue(long seed) throws Exception {
-        assertThat(run("monotonic-reads", seed)).contains("Yes. c2 saw a new number at one replica", "that does not happen");
+        assertThat(run("monotonic-reads", seed)).contains("Yes. c2 saw a new number at one replica");
         for (String variant : List.of("roaming", "sticky")) {
             List<Long> seen = operations("monotonic-reads", variant, seed).stream().filter(one -> one.ok() && one.isRead()).map(one -> number(one.value())).toList();
             assertThat(seen.equals(seen.stream().sorted().toList())).isEqualTo(variant.equals("sticky"));

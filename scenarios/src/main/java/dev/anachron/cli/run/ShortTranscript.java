@@ -48,7 +48,10 @@ private final Set<String> told = new HashSet<>();
         printTable();
         layout.line(parts.conclusion(report) + " "
                 + terminal.faint("--details shows all verdicts and stories."));
-    }
+if (report.variants().stream().flatMap(one -> one.expectations().stream()).anyMatch(one -> one.refuted() && one.expectation().demand() instanceof Expectation.Violated)) {
+layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");
+}
+}
 
     /** Prints the same, with all verdicts and stories of all variants. */
     void printDetails() {
