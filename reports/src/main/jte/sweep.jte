@@ -18,27 +18,27 @@
 <header class="answer">
 <p class="kicker">Anachron · ${page.title()}</p>
 <h1>${page.question()}</h1>
-<p class="lead">${page.answer()}<span class="second">@if(!page.expectations().isEmpty() || !page.failures().isEmpty())@template.badge(badge = page.met()) @endif${page.summary().winners().orElse("")}</span></p>
-<p class="facts"><span>${page.runs()} runs, seeds ${page.seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
+!{var story = page.summary().design().story();}
+@if(!story.text().isEmpty())<p class="cast">${story.text()}</p>@endif
+<p class="lead">${page.answer()}<span class="second">@if(page.isJudged())@template.badge(badge = page.met()) @endif${page.summary().winners().orElse("")}</span></p>
 </header>
-<nav aria-label="Sections">
-<a href="#answer">Results</a>
-<a href="#promises">Promises</a>
-@if(!page.expectations().isEmpty())<a href="#expectations">Expectations</a>@endif
-<a href="#numbers">Numbers</a>
-@if(!page.beside().isEmpty())<a href="#beside">Seed by seed</a>@endif
-@if(!page.failures().isEmpty())<a href="#failures">Failures</a>@endif
-</nav>
 <main>
-<section aria-label="Charts">
-<div class="charts">
-@for(var chart : page.charts())
-<figure class="chart"><div class="scroll" tabindex="0">$unsafe{chart}</div></figure>
+!{var charts = page.charts();}
+@template.sweepcharts(charts = charts)
+@for(var variant : story.variants())<p class="cast">${variant}</p>
 @endfor
-</div>
-</section>
-<section id="answer">
-<h2>Results</h2>
+@for(var idle : page.summary().idle().entrySet())<p class="note">${idle.getKey()} ran the very same as ${idle.getValue()}: the value has no effect, or the variant sets its own.</p>
+@endfor
+@if(!page.failures().isEmpty())<section id="failures">
+<h2>Runs that did not come to their end</h2>
+<ul>
+@for(var failure : page.failures())<li>${failure.cell()}: ${failure.how()}, ${failure.runs().count()} @template.sweepruns(runs = failure.runs())</li>
+@endfor
+</ul>
+</section>@endif
+<section>
+<h2>Details</h2>
+<details class="more" id="answer" open="${charts.isEmpty()}"><summary><h3>Results</h3></summary>
 <p class="note">Each number is a mean over the seeds. Its interval contains the true mean in about 95 of 100 such sweeps. Percentiles count requests without an answer as the slowest.</p>
 @for(var table : page.tables())
 <div class="scroll" tabindex="0"><table class="sweep results">
@@ -49,13 +49,8 @@
 @endfor
 </tbody></table></div>
 @endfor
-</section>
-@if(!page.summary().idle().isEmpty())<section>
-@for(var idle : page.summary().idle().entrySet())<p class="note">${idle.getKey()} ran the very same as ${idle.getValue()}: the value has no effect, or the variant sets its own.</p>
-@endfor
-</section>@endif
-<section id="promises">
-<h2>How often was a promise broken?</h2>
+</details>
+<details class="more" id="promises"><summary><h3>How often was a promise broken?</h3></summary>
 @if(page.promises().isEmpty())<p>No run broke any.</p>@endif
 @for(var promise : page.promises())
 <details class="more" open="${promise.name().equals(page.summary().curves().answer().quantity().name())}"><summary><h3>${promise.name()}</h3></summary>
@@ -71,9 +66,8 @@
 </tbody></table></div>
 </details>
 @endfor
-</section>
-@if(!page.expectations().isEmpty())<section id="expectations">
-<h2>What was expected</h2>
+</details>
+@if(!page.expectations().isEmpty())<details class="more" id="expectations"><summary><h3>What was expected</h3></summary>
 <div class="scroll" tabindex="0"><table class="sweep">
 <thead><tr><th scope="col">of</th><th scope="col">expected</th><th scope="col"></th><th scope="col">actual</th><th scope="col">otherwise with seed</th></tr></thead>
 <tbody>
@@ -81,9 +75,8 @@
 <tr><th scope="row">${row.cell()}</th><td><code>${row.text()}</code> ${row.sense()}</td><td>@template.badge(badge = row.met())</td><td>${row.said()}</td><td>@template.sweepruns(runs = row.unmet())</td></tr>
 @endfor
 </tbody></table></div>
-</section>@endif
-<section id="numbers">
-<h2>Numbers over the seeds</h2>
+</details>@endif
+<details class="more" id="numbers"><summary><h3>Numbers over the seeds</h3></summary>
 <p class="note">A line from the least to the most, a box from the 5th to the 95th percentile, a mark at the median; the same scale for all rows of a number.</p>
 @for(var numbers : page.numbers())
 @template.sweepnumbers(numbers = numbers)
@@ -93,9 +86,8 @@
 @template.sweepnumbers(numbers = numbers)
 @endfor
 </details>@endif
-</section>
-@if(!page.beside().isEmpty())<section id="beside">
-<h2>Seed by seed</h2>
+</details>
+@if(!page.beside().isEmpty())<details class="more" id="beside"><summary><h3>Seed by seed</h3></summary>
 <p class="note">The mean difference between runs with the same seed, with its 95 % interval. It is bold if the interval leaves out zero, which also happens by chance in one row of twenty.</p>
 @for(var beside : page.beside())
 <details class="more"><summary><h3>${beside.title()}</h3></summary>
@@ -108,16 +100,16 @@
 </tbody></table></div>
 </details>
 @endfor
-</section>@endif
-@if(!page.failures().isEmpty())<section id="failures">
-<h2>Runs that did not come to their end</h2>
-<ul>
-@for(var failure : page.failures())<li>${failure.cell()}: ${failure.how()}, ${failure.runs().count()} @template.sweepruns(runs = failure.runs())</li>
-@endfor
-</ul>
-</section>@endif
+</details>@endif
+!{var latencyCharts = page.latencyCharts();}
+@if(!latencyCharts.isEmpty())<details class="more"><summary><h3>More charts of latency</h3></summary>
+@template.sweepcharts(charts = latencyCharts)
+</details>@endif
+</section>
 </main>
-<footer></footer>
+<footer>
+<p class="facts"><span>${page.runs()} runs, seeds ${page.seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
+</footer>
 @template.script(inlined = inlined)
 </body>
 </html>

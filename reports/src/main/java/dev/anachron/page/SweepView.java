@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+import dev.anachron.sweep.Curve;
+import java.util.Map;
+import dev.anachron.report.SearchOutcome;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checkers;
@@ -127,7 +131,7 @@ public record SweepView(
                 all.stream().filter(one -> !asked(one, expected, summary)).toList(),
                 Stream.concat(summary.pairs().stream(), summary.steps().stream())
                         .limit(PAIRS_AT_MOST)
-                        .map(SweepView::beside)
+                        .map(paired -> beside(paired, summary.curves().answer()))
                         .toList(),
                 summary.tallies().stream().flatMap(SweepView::failures).toList());
     }
@@ -161,7 +165,15 @@ public record SweepView(
 
     /** Each as SVG, the answer first. */
     public List<String> charts() {
-        return SweepCharts.of(summary).entrySet().stream()
+        return drawn(SweepCharts.belowAnswer(summary));
+    }
+
+    public List<String> latencyCharts() {
+        return drawn(SweepCharts.ofLatency(summary));
+    }
+
+    private List<String> drawn(Map<String, Figure> charts) {
+        return charts.entrySet().stream()
                 .map(chart -> Svg.render(
                         chart.getValue().drawing(SweepCharts.source(summary)), chart.getKey()))
                 .toList();
@@ -185,6 +197,11 @@ public record SweepView(
 
     public String runs() {
         return Long.toString(summary.runs());
+    }
+
+    /** Whether the outcome is news: something was expected, or the runs failed or tested nothing. */
+    public boolean isJudged() {
+        return !expectations.isEmpty() || summary.outcome() != SearchOutcome.MET;
     }
 
     public Badge met() {
@@ -322,13 +339,13 @@ public record SweepView(
         return Double.isNaN(number) ? "–" : Digits.text(number, 3);
     }
 
-    private static Beside beside(Paired paired) {
+    private static Beside beside(Paired paired, Curve curve) {
         List<String> promises = new ArrayList<>();
         paired.promises()
                 .forEach((promise, split) -> promises.add(promise + ": broken by "
-                        + paired.other().title() + " alone with "
+                        + curve.name(paired.other()) + " alone with "
                         + split.otherAlone() + " seeds, by "
-                        + paired.base().title() + " alone with "
+                        + curve.name(paired.base()) + " alone with "
                         + split.baseAlone()));
         List<Differs> rows = new ArrayList<>();
         paired.measures().forEach((name, difference) -> {
@@ -340,7 +357,7 @@ public record SweepView(
             }
         });
         return new Beside(
-                paired.other().title() + " minus " + paired.base().title(), promises, rows);
+                curve.name(paired.other()) + " minus " + curve.name(paired.base()), promises, rows);
     }
 
     private static Stream<Failure> failures(Tally tally) {

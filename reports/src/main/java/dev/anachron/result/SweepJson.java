@@ -21,6 +21,7 @@ import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.sweep.RunMarks;
 import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
+import dev.anachron.sweep.Story;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.SweepAnswer;
 import dev.anachron.sweep.Tally;
@@ -241,6 +242,10 @@ public final class SweepJson {
                     .put("scenario", design.inputs().scenario())
                     .put("code", design.inputs().code());
         }
+        if (!design.story().equals(Story.NONE)) {
+            JsonObject story = node.putObject("story").put("text", design.story().text());
+            design.story().variants().forEach(story.putArray("variants")::add);
+        }
         node.put("firstSeed", design.firstSeed());
         node.put("lastSeed", design.lastSeed());
         if (!design.part().equals(Design.Part.WHOLE)) {
@@ -289,7 +294,10 @@ public final class SweepJson {
                 MadeBy.jars(node),
                 new Design.Inputs(
                         node.path("inputs").path("scenario").asString(""),
-                        node.path("inputs").path("code").asString("")));
+                        node.path("inputs").path("code").asString("")),
+                new Story(
+                        node.path("story").path("text").asString(""),
+                        texts(node.path("story").path("variants"))));
     }
 
     private static JsonObject cell(Tally tally) {

@@ -36,7 +36,7 @@ public record Curve(Topic topic, Quantity quantity, List<Estimate> estimates) {
                         .equals(estimates.get(1).cell().variant());
     }
 
-    /** What tells a cell from all others: {@code batched, rate=100/s}. */
+    /** What tells a cell from all others: {@code batched, read quorum = 3}. */
     public String name(Cell cell) {
         return estimates.size() == 1 ? cell.variant() : name(cell, factor -> true);
     }
@@ -46,12 +46,12 @@ public record Curve(Topic topic, Quantity quantity, List<Estimate> estimates) {
                         hasVariants() ? Stream.of(cell.variant()) : Stream.empty(),
                         topic.factors().stream()
                                 .filter(named)
-                                .map(factor -> shortPath(factor) + "=" + factor.value(cell)))
+                                .map(factor -> factor.at(factor.value(cell))))
                 .collect(Collectors.joining(", "));
     }
 
     /** The path without the sections that go without saying. */
-    public static String shortPath(Factor factor) {
+    static String shortPath(Factor factor) {
         return factor.path()
                 .replaceFirst("^(cluster\\.settings|cluster|clients|network\\.between)\\.", "");
     }

@@ -33,6 +33,11 @@ public final class CurveSentence {
                 .strip();
     }
 
+    /** For a chart whose finding is already on the page. */
+    public static String warnings(Curve curve) {
+        return (FailingSettings.sentences(curve) + reservation(curve)).strip();
+    }
+
     private static String reservation(Curve curve) {
         return Remarks.reservation(curve).map(clause -> " But " + clause + ".").orElse("");
     }
@@ -114,40 +119,35 @@ public final class CurveSentence {
         }
         List<String> clauses = new ArrayList<>();
         for (var line : lines) {
-            String path = clauses.isEmpty() ? Curve.shortPath(axis) + "=" : "";
             String start = !clauses.isEmpty()
                     ? "with " + line.getKey() + ", it "
-                    : (line.getKey().isEmpty() ? "The " : "With " + line.getKey() + ", the ")
-                            + curve.quantity().words() + " ";
-            clauses.add(start + trend(line.getValue(), axis, path, among));
+                    : "the " + curve.quantity().words()
+                            + (line.getKey().isEmpty() ? " " : " with " + line.getKey() + " ");
+            clauses.add(start + trend(line.getValue(), axis, among));
         }
-        return String.join("; ", clauses)
+        List<Estimate> whole = curve.lines().values().iterator().next();
+        return "As the " + axis.words() + " went from " + axis.value(whole.get(0).cell()) + " to "
+                + axis.value(whole.get(whole.size() - 1).cell()) + ", " + String.join("; ", clauses)
                 + (among > LINES_AT_MOST
                         ? " (the lowest and the highest of " + among + " lines)"
                         : "");
     }
 
     /** Numbers under overload depend on the length of the run, so a trend ends before them. */
-    private static String trend(List<Estimate> line, Factor axis, String path, int among) {
+    private static String trend(List<Estimate> line, Factor axis, int among) {
         List<Estimate> steady = line.stream()
                 .filter(one -> one.tally().overloaded() == 0 && Double.isFinite(one.mean()))
                 .toList();
         List<Estimate> others =
                 line.stream().filter(one -> !steady.contains(one)).toList();
         if (others.isEmpty()) {
-            return course(steady, axis, path, among);
+            return course(steady, axis, among);
         }
         boolean atEnd =
                 others.size() > 1 && others.equals(line.subList(steady.size(), line.size()));
         String where = atEnd
-                ? "from " + (steady.isEmpty() ? path : "")
-                        + axis.value(others.get(0).cell()) + " on"
-                : "at " + (steady.isEmpty() ? path : "")
-                        + Enumerations.first(
-                                LINES_AT_MOST,
-                                others.stream()
-                                        .map(one -> axis.value(one.cell()))
-                                        .toList());
+                ? "from " + axis.value(others.get(0).cell()) + " on"
+                : "at " + values(others, axis);
         String state = others.stream().allMatch(one -> one.tally().overloaded() > 0)
                 ? "met overload "
                 : others.stream().anyMatch(one -> one.tally().overloaded() > 0)
@@ -155,9 +155,14 @@ public final class CurveSentence {
                         : line.get(0).quantity().latency().isPresent()
                                 ? "lay among unanswered requests "
                                 : "was longer than a run ";
-        return (steady.isEmpty() ? "" : course(steady, axis, path, among) + ", and ")
+        return (steady.isEmpty() ? "" : course(steady, axis, among) + ", and ")
                 + state
                 + where;
+    }
+
+    private static String values(List<Estimate> some, Factor axis) {
+        return Enumerations.first(
+                LINES_AT_MOST, some.stream().map(one -> axis.value(one.cell())).toList());
     }
 
     /** The index of the last point of a flat start; 0 if there is none. */
@@ -173,14 +178,16 @@ public final class CurveSentence {
                 .count();
     }
 
-    private static String course(List<Estimate> line, Factor axis, String path, int among) {
+    private static String course(List<Estimate> line, Factor axis, int among) {
         Estimate first = line.get(0);
         Estimate last = line.get(line.size() - 1);
         Estimate least = Collections.min(line, BY_MEAN);
         Estimate most = Collections.max(line, BY_MEAN);
+        // The sentence has named both ends of the axis, so only a shorter line names its own.
+        boolean whole = line.size() == axis.numbers().size();
         long picked = among * pairs(line);
         Function<Estimate, String> at = one ->
-                one.text() + " at " + (one.equals(first) ? path : "") + axis.value(one.cell());
+                one.text() + " at " + axis.value(one.cell());
         String minimum = least.mean() < (1 - NEAR) * Math.min(first.mean(), last.mean())
                 ? " (its lowest mean was " + at.apply(least) + ")"
                 : "";
@@ -202,11 +209,12 @@ public final class CurveSentence {
             }
             int knee = knee(line.subList(0, end + 1));
             String verb = first.mean() < last.mean() ? "rose" : "fell";
+            boolean toEnd = whole && end == line.size() - 1;
             return (knee == 0
-                            ? verb + " from " + at.apply(first)
-                            : "stayed near " + first.text() + " up to " + path
+                            ? verb + " from " + (whole ? first.text() : at.apply(first))
+                            : "stayed near " + first.text() + (whole ? "" : " from " + axis.value(first.cell())) + " up to "
                                     + axis.value(line.get(knee).cell()) + ", and then " + verb)
-                    + " to " + at.apply(line.get(end))
+                    + " to " + (toEnd ? last.text() : at.apply(line.get(end)))
                     + (end < line.size() - 1 ? ", with no clear change after that" : "") + minimum;
         } else if (least.isBelow(most, picked)) {
             return "varied between " + at.apply(least) + " and " + at.apply(most);
@@ -214,7 +222,7 @@ public final class CurveSentence {
         if (line.stream()
                 .allMatch(one -> one.quantity().text(one.low()).equals(first.text())
                         && one.quantity().text(one.high()).equals(first.text()))) {
-            return "stayed at " + first.text();
+            return whole ? "stayed at " + first.text() : "was " + first.text() + " at " + values(line, axis);
         }
         return "was " + at.apply(first) + " and " + at.apply(last)
                 + ", which these seeds cannot tell apart" + minimum;

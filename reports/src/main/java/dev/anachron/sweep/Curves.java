@@ -45,7 +45,7 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
                                         .filter(one -> one.startsWith("stale"))
                                         .findFirst()
                                         .orElse("stale-share")))
-                .map(name -> new Curve(topic, Quantity.of(name), new ArrayList<>()))
+                .map(name -> new Curve(topic, topic.quantity(name), new ArrayList<>()))
                 .toList();
         tallies.forEach(tally -> add(tally, runs, all));
         return new Curves(

@@ -27,7 +27,8 @@ public record Design(
         Part part,
         List<Cell> cells,
         List<JarChecksum> jars,
-        Inputs inputs) {
+        Inputs inputs,
+        Story story) {
     public Design {
         cells = List.copyOf(cells);
     }
@@ -62,7 +63,7 @@ public record Design(
     /** The design of the whole sweep. */
     public Design whole() {
         return new Design(
-                scenario, version, command, firstSeed, lastSeed, Part.WHOLE, cells, jars, inputs);
+                scenario, version, command, firstSeed, lastSeed, Part.WHOLE, cells, jars, inputs, story);
     }
 
     /** The same design, which also names the jars of another part. Two builds of a jar seldom have one checksum. */
@@ -70,10 +71,10 @@ public record Design(
         List<JarChecksum> both =
                 Stream.concat(jars.stream(), other.jars.stream()).distinct().toList();
         return new Design(
-                scenario, version, command, firstSeed, lastSeed, part, cells, both, inputs);
+                scenario, version, command, firstSeed, lastSeed, part, cells, both, inputs, story);
     }
 
-    /** Whether both are equal except for their version, jars and inputs. */
+    /** Whether both are equal except for their version, jars, inputs and story. */
     public boolean isLike(Design other) {
         return other.equals(new Design(
                 scenario,
@@ -84,7 +85,8 @@ public record Design(
                 part,
                 cells,
                 other.jars,
-                other.inputs));
+                other.inputs,
+                other.story));
     }
 
     /** The number of seeds in this part. */

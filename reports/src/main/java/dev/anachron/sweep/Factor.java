@@ -7,15 +7,21 @@ import java.util.Objects;
  * A setting that a sweep varies.
  *
  * @param index its place in the {@link Cell#sets} of every cell
+ * @param words a noun phrase without its article
  * @param numbers for each {@code path=value}, the value in the unit; empty unless all are different numbers
  */
-public record Factor(int index, String path, String unit, Map<String, Double> numbers) {
+public record Factor(int index, String path, String words, String unit, Map<String, Double> numbers) {
     public boolean isNumeric() {
         return !numbers.isEmpty();
     }
 
     public double number(Cell cell) {
         return Objects.requireNonNull(numbers.get(cell.sets().get(index)));
+    }
+
+    /** For example {@code read quorum = 3}. */
+    String at(String values) {
+        return words + " = " + values;
     }
 
     /** The value as it was written. */

@@ -85,10 +85,9 @@ public final class FailingSettings {
     private static String names(Curve curve, String line, List<Estimate> some) {
         return curve.topic()
                 .axis()
-                .map(axis -> (line.isEmpty() ? "" : line + " at ") + Curve.shortPath(axis) + "="
-                        + Enumerations.first(
+                .map(axis -> (line.isEmpty() ? "" : line + " at ") + axis.at( Enumerations.first(
                                 NAMES_AT_MOST,
-                                some.stream().map(one -> axis.value(one.cell())).toList()))
+                                some.stream().map(one -> axis.value(one.cell())).toList())))
                 .orElseGet(() -> curve.name(some.get(0).cell()));
     }
 

@@ -5,7 +5,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.report.Limits;
-import java.util.Map;
+
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,30 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name as a scenario has it
  * @param measure null for the chance that the promise of this name breaks
+ * @param label the author's words for it; empty for none
  */
-public record Quantity(String name, @Nullable Measure measure) {
+public record Quantity(String name, @Nullable Measure measure, String label) {
     private static final Pattern MAXIMA = Pattern.compile(
             ".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
 
-    private static final Map<String, String> WORDS = Map.ofEntries(
-            Map.entry("stale-share", "share of stale reads"),
-            Map.entry("stale-reads", "number of stale reads"),
-            Map.entry("lost-writes", "number of lost writes per run"),
-            Map.entry("elections", "number of elections per run"),
-            Map.entry("aborts", "number of aborts"),
-            Map.entry("messages-per-operation", "number of messages per operation"),
-            Map.entry("unavailable-for", "longest outage"),
-            Map.entry("election-time.mean", "mean election time"),
-            Map.entry("election-time.p50", "median election time"),
-            Map.entry("election-time.max", "longest election"),
-            Map.entry("longest-queue", "longest queue"),
-            Map.entry("availability", "availability"),
-            Map.entry("throughput", "throughput"),
-            Map.entry("staleness.max", "greatest staleness"),
-            Map.entry("staleness.p50", "median staleness"),
-            Map.entry("staleness.p99", "p99 of staleness"),
-            Map.entry("utilisation.disk", "utilisation of the busiest disk"),
-            Map.entry("utilisation.processor", "utilisation of the busiest processor"));
+    
 
     /** A percentile "of reads" counts those without an answer, whichever measure was named. */
     public static Quantity of(String name) {
@@ -50,7 +33,11 @@ public record Quantity(String name, @Nullable Measure measure) {
                                 .name()
                         + name.substring(one.name().length()))
                 .orElse(name);
-        return new Quantity(name, Limits.measure(counted).orElse(null));
+        return new Quantity(name, Limits.measure(counted).orElse(null), "");
+    }
+
+    Quantity labelled(String words) {
+        return new Quantity(name, measure, words);
     }
 
     public Optional<OperationLatency> latency() {
@@ -77,14 +64,17 @@ public record Quantity(String name, @Nullable Measure measure) {
     /** A noun phrase without its article. */
     public String words() {
         String whole = SelectedMeasure.wholeOf(name);
+        return (MAXIMA.matcher(whole).matches() ? "mean of each run's " : "")
+                + (label.isEmpty() ? usualWords(whole) : label)
+                + SelectedMeasure.suffix(name);
+    }
+
+    private String usualWords(String whole) {
         return isChance()
-                ? "chance of breaking " + name
-                : (MAXIMA.matcher(whole).matches() ? "mean of each run's " : "")
-                        + latency()
-                                .map(one -> one.statistic() + (one.reads() ? " read" : " write")
-                                        + " latency")
-                                .orElse(WORDS.getOrDefault(whole, "value of " + whole))
-                        + SelectedMeasure.suffix(name);
+                ? "chance of breaking " + whole
+                : latency()
+                        .map(one -> one.statistic() + (one.reads() ? " read" : " write") + " latency")
+                        .orElseGet(() -> KeyWords.ofMeasure(whole));
     }
 
     public String unit() {

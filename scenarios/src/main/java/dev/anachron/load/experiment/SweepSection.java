@@ -1,5 +1,8 @@
 package dev.anachron.load.experiment;
 
+import dev.anachron.text.Nearest;
+import java.util.Map;
+import java.util.TreeMap;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -40,7 +43,8 @@ public record SweepSection(
         String about,
         @Nullable Span seeds,
         List<Varied> vary,
-        List<String> also) {
+        List<String> also,
+        Map<String, String> labels) {
     public static final String KEY = "sweep";
     private static final List<String> SCALES = List.of("linear", "log");
     private static final List<Key> RANGE = List.of(
@@ -61,7 +65,11 @@ public record SweepSection(
             new Key(
                     "also",
                     Syntax.oneOrMore(Syntax.single()),
-                    "Measures or promises that get a table and a chart, beside that of 'about'."));
+                    "Measures or promises that get a table and a chart, beside that of 'about'."),
+            new Key(
+                    "labels",
+                    Syntax.mapOf(Syntax.single()),
+                    "For a varied path or a measure, its words on axes and in sentences."));
 
     /** A setting with its values, each as YAML. */
     public record Varied(Place place, String path, List<Fields.Word> values) {}
@@ -115,7 +123,26 @@ public record SweepSection(
                 Tree.textOf(root.value("about")).strip(),
                 fields.optional("seeds", SweepSection::seeds),
                 vary,
-                also.stream().map(Fields.Word::text).toList());
+                also.stream().map(Fields.Word::text).toList(),
+                labels(fields, vary));
+    }
+
+    private static Map<String, String> labels(Fields fields, List<Varied> vary) {
+        Problems problems = fields.problems();
+        List<String> paths = vary.stream().map(Varied::path).toList();
+        Map<String, String> labels = new TreeMap<>();
+        for (Entry entry : Fields.entries(
+                fields.find("labels"), "'labels'", "a map such as { cluster.nodes: cluster size }", problems)) {
+            String key = entry.key();
+            if (!paths.contains(key) && Limits.measure(key).isEmpty() && Checkers.all().stream().noneMatch(one -> one.name().equals(key))) {
+                problems.notice(entry.place(), "the label of " + Text.quoted(key) + " names no measure and no path of 'vary'" + (paths.isEmpty() ? "" : Nearest.expectation(key, paths)));
+            }
+            String words = Fields.scalar(entry.value(), String::strip, problems);
+            if (words != null && !words.isEmpty()) {
+                labels.put(key, words);
+            }
+        }
+        return labels;
     }
 
     public boolean isPresent() {

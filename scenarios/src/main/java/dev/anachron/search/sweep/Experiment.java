@@ -26,6 +26,7 @@ import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Story;
 import dev.anachron.sweep.Summary;
 import dev.anachron.text.Place;
 
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /** A scenario's own sweep with the changes of the command line. Every combination has been loaded, so none fails later. */
 public final class Experiment {
     private static final Span USUAL_SEEDS = new Span(1, 100);
+    private final Source source;
     private final SweepSection section;
     private final Overrides options;
     private final Grid grid;
@@ -53,6 +55,7 @@ public final class Experiment {
     public Experiment(Source source, Overrides options, RunLimits limits)
             throws InvalidScenarioException {
         this.section = SweepSection.of(source);
+        this.source = source;
         this.options = options;
         Map<Place, Place> written = new HashMap<>();
         this.grid = Grid.of(settings(source, written));
@@ -208,7 +211,8 @@ public final class Experiment {
                 part,
                 trials.cells(grid),
                 OwnProtocols.jars(),
-                new Design.Inputs(Sha256.of(trials.errand().choices()), CodeChecksum.inUse()));
+                new Design.Inputs(Sha256.of(trials.errand().choices()), CodeChecksum.inUse()),
+                story());
         return new Plan(
                 design,
                 Topics.of(new Source(name, trials.loaded().resolvedYaml()), design),
@@ -217,6 +221,23 @@ public final class Experiment {
                         "anachron run " + Shell.quoted(name) + " --seed " + seed,
                         List.of(cell.variant()),
                         loader.sets(grid.sets(cell.sets()), List.of(cell.variant()))));
+    }
+
+    /** The author's text may be false for any experiment but the one that it was written for. */
+    private Story story() {
+        if (!section.isPresent() || !options.sets().isEmpty()) {
+            return Story.NONE;
+        }
+        try {
+            Scenario written = ScenarioLoader.load(source, new Overrides(List.of(), null, options.variants())).scenario();
+            List<String> variants = written.variants().stream()
+                    .filter(one -> !one.story().isEmpty())
+                    .map(one -> one.name() + ": " + one.story())
+                    .toList();
+            return written.told().changed().isEmpty() ? new Story(written.story(), variants) : Story.NONE;
+        } catch (InvalidScenarioException needsTheVariedValues) {
+            return Story.NONE;
+        }
     }
 
     /** Runs it on this machine, with a temporary folder inside the given one. */

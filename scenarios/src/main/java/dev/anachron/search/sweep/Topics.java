@@ -1,5 +1,6 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.sweep.KeyWords;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
@@ -27,6 +28,7 @@ final class Topics {
         List<Factor> factors = IntStream.range(0, design.cells().get(0).sets().size())
                 .mapToObj(index -> factor(
                         index,
+                        section.labels(),
                         design.cells().stream()
                                 .map(cell -> cell.sets().get(index))
                                 .distinct()
@@ -37,13 +39,15 @@ final class Topics {
                 section.about(),
                 section.also(),
                 section.isPresent(),
-                factors);
+                factors,
+                section.labels());
     }
 
     /** A value such as {@code 150ms..300ms} counts as its lower end. */
-    private static Factor factor(int index, List<String> sets) {
+    private static Factor factor(int index, Map<String, String> labels, List<String> sets) {
         String path = Grid.path(sets.get(0));
-        Factor names = new Factor(index, path, "", Map.of());
+        String words = labels.getOrDefault(path, KeyWords.ofPath(path));
+        Factor names = new Factor(index, path, words, "", Map.of());
         Map<String, Double> numbers = new LinkedHashMap<>();
         SortedSet<String> units = new TreeSet<>();
         for (String set : sets) {
@@ -62,6 +66,6 @@ final class Topics {
             return names;
         }
         boolean ranges = sets.stream().anyMatch(set -> set.contains(".."));
-        return new Factor(index, path, units.first() + (ranges ? ", lower end" : ""), numbers);
+        return new Factor(index, path, words, units.first() + (ranges ? ", lower end" : ""), numbers);
     }
 }

@@ -297,10 +297,10 @@ class SweepTest {
         Ran ran = sweep("idle", "--set", "cluster.settings.reads=local,lease");
         assertThat(ran.out())
                 .contains(
-                        "read-index, cluster.settings.reads=lease ran the very same as read-index,"
-                                + " cluster.settings.reads=local: the value has no effect, or the variant sets"
+                        "read-index, reads = lease ran the very same as read-index,"
+                                + " reads = local: the value has no effect, or the variant sets"
                                 + " its own")
-                .doesNotContain("base, cluster.settings.reads=lease ran the very same");
+                .doesNotContain("base, reads = lease ran the very same");
     }
 
     @Test

@@ -28,10 +28,11 @@ final class CurveChart {
             Figure.Heading heading,
             Quantity quantity,
             Optional<Factor> axis,
-            Map<String, List<Estimate>> lines) {
+            Map<String, List<Estimate>> lines,
+            List<Estimate> compared) {
         Axis.Numbers results = SweepAxes.of(
                 quantity,
-                lines.values().stream().flatMap(List::stream).toList(),
+                compared,
                 axis.map(SweepAxes::of).filter(SweepAxes::isLogarithmic).isPresent());
         SweepMarks marks = new SweepMarks();
         int number = 0;
@@ -91,10 +92,10 @@ final class CurveChart {
     }
     /** A row for each cell, with a mark for each client's curve. */
     static Figure byClient(
-            Figure.Heading heading, Quantity quantity, List<String> rows, List<Curve> curves) {
+            Figure.Heading heading, Quantity quantity, List<String> rows, List<Curve> curves, List<Estimate> compared) {
         Axis.Numbers x = SweepAxes.of(
                 quantity,
-                curves.stream().flatMap(one -> one.estimates().stream()).toList());
+                compared);
         SweepMarks marks = new SweepMarks();
         for (int number = 0; number < curves.size(); number++) {
             Role role = Role.numbered(number);

@@ -35,7 +35,7 @@ final class SweepAxes {
                 && most >= LOG_RATIO * least
                 && values.length > 2
                 && widestGap(values, Scale.LOG) < widestGap(values, Scale.LINEAR);
-        Axis.Numbers axis = around(factor.path(), factor.unit(), logarithmic, least, most);
+        Axis.Numbers axis = around(factor.words(), factor.unit(), logarithmic, least, most);
         return values.length > TICKS_AT_MOST
                 ? axis
                 : new Axis.Ticked(axis, DoubleStream.of(values).boxed().toList());

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.sweep;
 
+import java.util.stream.Stream;
+import java.util.function.Function;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
@@ -33,21 +35,32 @@ public final class SweepCharts {
     private final Map<String, Figure> charts = new LinkedHashMap<>();
     private final Summary summary;
     private final String seeds;
+    private final Function<Curve, String> subtitles;
 
-    private SweepCharts(Summary summary) {
+    private SweepCharts(Summary summary, Function<Curve, String> subtitles) {
+        this.subtitles = subtitles;
         this.summary = summary;
         this.seeds = Counts.grouped(summary.seeds(), "seed");
     }
 
     /** By the name of their file, the answer first. */
     public static Map<String, Figure> of(Summary summary) {
-        SweepCharts all = new SweepCharts(summary);
+        SweepCharts all = new SweepCharts(summary, CurveSentence::forChart);
+        all.addCurves(summary.topic().question());
+        all.charts.putAll(ofLatency(summary));
+        return all.charts;
+    }
+
+    /** The curves that the scenario asks for, without the question and the findings, for a page that has those above. */
+    public static Map<String, Figure> belowAnswer(Summary summary) {
+        SweepCharts all = new SweepCharts(summary, CurveSentence::warnings);
+        all.addCurves("");
+        return all.charts;
+    }
+
+    private void addCurves(String question) {
         Curves curves = summary.curves();
-        String question = summary.topic().question();
-        all.curve(
-                "curve",
-                question.isEmpty() ? title(curves.answer().quantity()) : question,
-                curves.answer());
+        curve("curve", question.isEmpty() ? title(curves.answer().quantity()) : question, curves.answer());
         curves.asked().stream()
                 .filter(one -> !one.equals(curves.answer())
                         || curves.asked().stream()
@@ -55,7 +68,13 @@ public final class SweepCharts {
                                 .anyMatch(other -> whole(other).equals(whole(one))))
                 .collect(Collectors.groupingBy(
                         SweepCharts::whole, LinkedHashMap::new, Collectors.toList()))
-                .forEach(all::further);
+                .forEach(this::further);
+    }
+
+    /** The trade-offs and the percentiles. */
+    public static Map<String, Figure> ofLatency(Summary summary) {
+        SweepCharts all = new SweepCharts(summary, CurveSentence::forChart);
+        Curves curves = summary.curves();
         DoubleSummaryStatistics latencies = curves.latency().means();
         if (curves.asked().stream().allMatch(one -> one.quantity().latency().isEmpty())
                 && latencies.getMax() <= BARELY_VARIES * latencies.getMin()) {
@@ -97,11 +116,23 @@ public final class SweepCharts {
             add(
                     name,
                     title,
-                    CurveSentence.forChart(curve),
+                    subtitles.apply(curve),
                     curve.lines(),
                     (heading, lines) -> CurveChart.of(
-                            heading, curve.quantity(), summary.topic().axis(), lines));
+                            heading, curve.quantity(), summary.topic().axis(), lines, compared(List.of(curve))));
         }
+    }
+
+    /** The numbers that share a scale: all parts of a chart, and all bars of one measure or of latencies. */
+    private List<Estimate> compared(List<Curve> drawn) {
+        Curve first = drawn.get(0);
+        Stream<Curve> curves = summary.topic().axis().isPresent()
+                ? drawn.stream()
+                : summary.curves().asked().stream()
+                        .filter(one -> first.quantity().latency().isPresent()
+                                ? one.quantity().latency().isPresent()
+                                : whole(one).equals(whole(first)));
+        return curves.flatMap(one -> one.estimates().stream()).toList();
     }
 
     /** One measure of several clients or regions shares a chart. */
@@ -117,7 +148,7 @@ public final class SweepCharts {
                     .forEach((name, line) -> all.put(
                             (name + (clients.isEmpty() ? " all" : " @" + clients)).strip(), line));
         }
-        Quantity whole = Quantity.of(measure);
+        Quantity whole = summary.topic().quantity(measure);
         if (summary.topic().axis().isEmpty()) {
             add(
                     "curve-" + measure,
@@ -125,7 +156,7 @@ public final class SweepCharts {
                     "",
                     curves.get(0).lines(),
                     (heading, rows) -> CurveChart.byClient(
-                            heading, whole, List.copyOf(rows.keySet()), curves));
+                            heading, whole, List.copyOf(rows.keySet()), curves, compared(curves)));
         } else {
             add(
                     "curve-" + measure,
@@ -133,7 +164,7 @@ public final class SweepCharts {
                     "",
                     all,
                     (heading, lines) ->
-                            CurveChart.of(heading, whole, summary.topic().axis(), lines));
+                            CurveChart.of(heading, whole, summary.topic().axis(), lines, compared(curves)));
         }
     }
 
@@ -144,7 +175,7 @@ public final class SweepCharts {
                 "Latency against " + name,
                 (summary.topic()
                                         .axis()
-                                        .map(axis -> "Each line follows " + axis.path() + ".")
+                                        .map(axis -> "Each line follows the " + axis.words() + ".")
                                         .orElse("")
                                 + FailingSettings.sentences(latency))
                         .strip(),
