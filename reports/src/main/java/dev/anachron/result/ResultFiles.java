@@ -15,9 +15,9 @@ import java.util.TreeMap;
  */
 public final class ResultFiles {
     /** The file by which a folder is recognised as a result. */
-    static final String RESULT = "result.json";
+    public static final String RESULT = "result.json";
 
-    static final String SCENARIO = "scenario.yaml";
+    public static final String SCENARIO = "scenario.yaml";
     static final String HISTORY = "history.jsonl";
     static final String HISTORY_EDN = "history.edn";
     static final String TRACE = "trace.jsonl";

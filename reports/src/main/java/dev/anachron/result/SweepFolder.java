@@ -40,7 +40,7 @@ import tools.jackson.core.JacksonException;
  * Joined, these files are ordered by cell and seed, without sorting.
  */
 public final class SweepFolder implements AutoCloseable {
-    static final String LINES = "sweep.jsonl";
+    public static final String LINES = "sweep.jsonl";
     public static final String SUMMARY = "summary.json";
     public static final String PAGE = "report.html";
     public static final String SCENARIO = "scenario.yaml";

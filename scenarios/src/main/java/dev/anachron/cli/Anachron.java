@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_HEADER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
@@ -114,6 +115,14 @@ final class Anachron {
     private static final List<Class<?>> COMMANDS =
             GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
+    private static final String EXAMPLES = """
+            Examples:
+              anachron run dethroned-leader
+              anachron run monotonic-reads --seed 42
+              anachron replay out/monotonic-reads/42
+
+            """;
+
     /** The width of the column of names in the list of commands. */
     private static final int NAMES = 15;
 
@@ -151,6 +160,7 @@ final class Anachron {
         }
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
+        line.getHelpSectionMap().put(SECTION_KEY_HEADER, help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
         return line.setExecutionStrategy(this::execute);
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.load;
 
+import dev.anachron.load.document.KeyAdvice;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
@@ -388,6 +389,7 @@ public final class ScenarioLoader {
             if (lenient) {
                 own.tolerate();
             }
+            KeyAdvice.give(tree, catalogues, own);
             found.add(plan, own);
             problems.addNoticesOf(own);
             ResolvedNemesis resolved = content.resolved();
@@ -423,6 +425,7 @@ public final class ScenarioLoader {
                                 : ResolvedYaml.write(marked.apply(resolved.tree())));
             }
         }
+        KeyAdvice.give(root, catalogues, problems);
         found.throwIfAny();
         return variants;
     }

@@ -132,9 +132,21 @@ public final class SweepLoader {
         try {
             return ScenarioLoader.read(source, new Overrides(sets(combination, only), null, only));
         } catch (InvalidScenarioException e) {
+            List<String> values = combination.stream().filter(set -> varied.containsKey(SetOption.path(set))).toList();
+            List<Problem> anyway = problems(combination.stream().filter(set -> !values.contains(set)).toList(), only);
+            String with = " (when the sweep sets " + String.join(", ", values) + ")";
             throw new InvalidScenarioException(e.problems().stream()
-                    .map(one -> new Problem(shown(one.place()), one.text()))
+                    .map(one -> new Problem(shown(one.place()), one.text() + (anyway.contains(one) || shown(one.place()).line() == 0 ? "" : with)))
                     .toList());
+        }
+    }
+
+    private List<Problem> problems(List<String> sets, List<String> only) {
+        try {
+            ScenarioLoader.load(source, new Overrides(sets, null, only));
+            return List.of();
+        } catch (InvalidScenarioException e) {
+            return e.problems();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.text;
 
+import java.util.Comparator;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** Suggests corrections for misspelt names. */
 public final class Nearest {
     private static final int LONGEST = 60;
+
+    /** A list of up to this many names is shown whole, since cutting it would save little. */
+    private static final int WHOLE = 14;
+
+    private static final int SHOWN = 10;
 
     private Nearest() {}
 
@@ -36,7 +42,9 @@ public final class Nearest {
                 fewest = errors;
             }
         }
-        return nearest;
+        // Another number is another thing, not a typing error: n3 and n1, p90 and p50.
+        return nearest != null && !nearest.equals(written)
+                && nearest.replaceAll("[1-9][0-9]*", "1").equals(written.replaceAll("[1-9][0-9]*", "1")) ? null : nearest;
     }
 
     private static String letters(String words) {
@@ -53,18 +61,45 @@ public final class Nearest {
     }
 
     /**
-     * {@code ; expected one of a, b; did you mean 'a'?} If a similar name exists, a long list is
-     * omitted.
+     * {@code ; expected one of a, b; did you mean 'a'?} Of a long list, it shows only the similar name, or
+     * those that share the most words, or the first ones.
      */
     public static String expectation(String written, List<String> candidates) {
         String hint = hint(written, candidates);
-        if (candidates.size() > 16 && !hint.isEmpty()) {
+        if (!isLong(candidates)) {
+            return "; expected " + oneOf(candidates) + hint;
+        }
+        if (!hint.isEmpty()) {
             return hint;
         }
-        return "; expected " + oneOf(candidates) + hint;
+        long most = candidates.stream().mapToLong(one -> sharedWords(written, one)).max().orElse(0);
+        return most == 0 ? "; expected " + oneOf(candidates) : "; expected for example " + candidates.stream()
+                .filter(one -> sharedWords(written, one) == most)
+                .sorted(Comparator.comparingInt(one -> words(one).size()))
+                .limit(SHOWN)
+                .collect(Collectors.joining(", "));
     }
 
-    private static String oneOf(List<String> candidates) {
+    /** Whether messages show only some of these names. */
+    public static boolean isLong(List<String> candidates) {
+        return candidates.size() > WHOLE;
+    }
+
+    private static long sharedWords(String written, String candidate) {
+        return words(written).stream()
+                .filter(word -> words(candidate).stream().anyMatch(other -> word.length() > 3 ? other.startsWith(word) : other.equals(word)))
+                .count();
+    }
+
+    private static List<String> words(String name) {
+        return List.of(name.toLowerCase(Locale.ROOT).split("[-._@ ]+"));
+    }
+
+    /** {@code one of a, b}, with only the beginning of a long list. */
+    public static String oneOf(List<String> candidates) {
+        if (isLong(candidates)) {
+            return oneOf(candidates.subList(0, SHOWN)) + " and " + (candidates.size() - SHOWN) + " more";
+        }
         return switch (candidates.size()) {
             case 0 -> "none";
             case 1 -> "'" + candidates.get(0) + "'";

@@ -19,13 +19,13 @@ import picocli.CommandLine.Parameters;
 /** {@code anachron replay}: repeats a run and compares the results. */
 @Command(name = "replay", description = "Repeats the run of a result and compares the hashes.")
 public final class ReplayCommand extends Subcommand {
-    @Parameters(paramLabel = "RESULT", description = "A result folder or its result.json.")
+    @Parameters(paramLabel = "RESULT", description = "A result folder or any part of it.")
     Path result;
 
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        StoredResult stored = StoredResult.read(result);
+        StoredResult stored = ResultSearch.from(result);
         boolean otherVersion = !stored.version().equals(Version.text());
         if (otherVersion) {
             terminal.err()

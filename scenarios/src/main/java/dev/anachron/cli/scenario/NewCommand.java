@@ -46,7 +46,7 @@ public final class NewCommand extends Subcommand {
             """;
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z][a-z0-9]*)*");
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol.")
+    @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol; a name alone makes a scenario.")
     String kind;
 
     @Parameters(
@@ -66,6 +66,10 @@ public final class NewCommand extends Subcommand {
     @Override
     public Integer call() throws CannotWriteException {
         List<String> kinds = List.of(SCENARIO, PROTOCOL);
+        if (name.isEmpty() && Nearest.of(kind, kinds) == null) {
+            name = kind.replaceFirst("\\.yaml$", "");
+            kind = SCENARIO;
+        }
         if (!kinds.contains(kind)) {
             throw usage("unknown kind '" + kind + "'" + Nearest.expectation(kind, kinds));
         }

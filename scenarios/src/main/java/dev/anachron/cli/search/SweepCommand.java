@@ -113,6 +113,7 @@ public final class SweepCommand extends Subcommand {
             long finished = into.seeds();
             Sweep sweep = new Sweep(plan, into);
             try (SweepProgress progress = new SweepProgress(terminal(), design)) {
+                progress.begins(trials.setups(), finished, arguments.enough != null);
                 sweep.run(crew, arguments.enough(), progress);
             }
             if (finished > 0 && into.seeds() == finished) {

@@ -1,5 +1,9 @@
 package dev.anachron.cli.search;
 
+import java.util.function.Supplier;
+import dev.anachron.scenario.Setup;
+import dev.anachron.cli.terminal.RunSize;
+import java.util.DoubleSummaryStatistics;
 import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
@@ -17,7 +21,7 @@ import java.util.Locale;
 
 /**
  * Shows the progress of a sweep: a bar with its rate and the remaining time on a terminal,
- * otherwise one line at the end.
+ * otherwise a line now and then.
  */
 final class SweepProgress implements Sweep.Watcher, AutoCloseable {
     private final Terminal terminal;
@@ -35,12 +39,31 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
         this.farewell = ShutdownHook.add(this::sayHowToGoOn);
     }
 
+    /** Says how much is left to run. */
+    void begins(List<Setup> cells, long finishedSeeds, boolean mayStopEarly) {
+        long seeds = design.seeds() - finishedSeeds;
+        DoubleSummaryStatistics requests = cells.stream().mapToDouble(RunSize::requests).summaryStatistics();
+        if (seeds > 0) {
+            terminal.remark("sweeping " + (mayStopEarly ? "up to " : "") + Counts.of(seeds, "seed") + " with " + Counts.of(cells.size(), "run")
+                    + " each" + (requests.getSum() > 1 ? ", " + RunSize.text(requests.getSum() * (double) seeds) + " in all" : ""));
+            RunSize.warn(requests.getMax(), terminal);
+        }
+    }
+
+    @Override
+    public synchronized void partlyDone(long seeds, int runs) {
+        if (!interrupted && done == 0) {
+            Supplier<String> text = () -> runs + "/" + design.cells().size() + " runs of the first seed";
+            line.update(seeds, design.seeds(), text, text);
+        }
+    }
+
     @Override
     public synchronized void done(long seeds, List<Tally> tallies) {
         before = before < 0 ? seeds - 1 : before;
         done = seeds;
         if (!interrupted) {
-            line.update(done, design.seeds(), () -> text(tallies));
+            line.update(done, design.seeds(), () -> text(tallies), () -> text(tallies));
         }
     }
 

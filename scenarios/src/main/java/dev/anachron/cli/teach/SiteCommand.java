@@ -1,5 +1,6 @@
 package dev.anachron.cli.teach;
 
+import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Subcommand;
@@ -128,11 +129,15 @@ public final class SiteCommand extends Subcommand {
             if (courseOnly && address.isEmpty()) {
                 site.omitPreviews();
             }
+            terminal().remark("writing " + Counts.of(parts.size(), "scenario") + ", " + Counts.of(experiments.size(), "experiment") + " and the manual");
             List<Site.Written> pages = write(site, parts, practices);
             for (ChallengePage page : map.challenges()) {
                 site.writing(page.part(Version.text()), page.file()).call();
             }
+            int begun = 0;
             for (var experiment : experiments.entrySet()) {
+                begun++;
+                terminal().remark("sweeping " + experiment.getKey() + " (" + begun + " of " + experiments.size() + ")");
                 site.write(experiment.getKey(), experiment.getValue());
             }
             List<Judgement.Outcome> outcomes =

@@ -58,7 +58,7 @@ public final class ScenarioReader {
                     ToldReader.ANSWER,
                     Syntax.any(),
                     "The answer in sentences, with measured values in braces: {stale-reads}. By default it is derived from the run."),
-            new Key(ToldReader.ABOUT, "The measure or promise that the question is about."),
+            new Key(ToldReader.ABOUT, Syntax.single(), "The measure or promise that the question is about.", "latency.read.p99"),
             new Key("story", "A paragraph for the reader."),
             new Key(
                     ToldReader.QUESTIONS,
@@ -96,20 +96,20 @@ public final class ScenarioReader {
             new Key(
                     "cluster",
                     Syntax.keys(ClusterReader.DECLARED),
-                    "The nodes and their protocol. Required."),
+                    "The nodes and their protocol. Required.", "{ protocol: raft, nodes: 3 }"),
             new Key(
                     "network",
                     Syntax.keys(NetworkReader.DECLARED),
-                    "The links. Default: 1ms, no loss."),
+                    "The links. Default: 1ms, no loss.", "{ latency: 5ms }"),
             new Key(
                     "clients",
                     Syntax.listOf(Syntax.keys(ClientsReader.DECLARED)),
-                    "The clients, which send operations."),
+                    "The clients, which send operations.", "[{ name: c, workload: register, rate: 20/s }]"),
             new Key(
                     "script",
                     Syntax.removable(Syntax.keys(ScriptReader.DECLARED)),
-                    "Single operations at exact moments."),
-            new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment."),
+                    "Single operations at exact moments.", "[{ at: 1s, client: c, write: { x: 1 } }]"),
+            new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment.", "[{ at: 1s, for: 500ms, crash: n1 }]"),
             new Key(
                     FinalReadsReader.KEY,
                     Syntax.keys(FinalReadsReader.DECLARED),
@@ -117,7 +117,7 @@ public final class ScenarioReader {
             new Key(
                     MeasureReader.KEY,
                     Syntax.keys(MeasureReader.DECLARED),
-                    "The time that is measured, and the deadline for availability."),
+                    "The time that is measured, and the deadline for availability.", "{ from: 1s }"),
             new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
             new Key(
                     "expect",
@@ -158,7 +158,7 @@ public final class ScenarioReader {
             new Key(
                     SweepSection.KEY,
                     Syntax.keys(SweepSection.DECLARED),
-                    "The experiment that 'anachron sweep' runs: seeds, and values of settings."));
+                    "The experiment that 'anachron sweep' runs: seeds, and values of settings.", "{ seeds: 1..20, vary: { cluster.nodes: [3, 5] } }"));
 
     /** All top-level keys, in the order of the resolved file. */
     public static final List<Key> DECLARED =

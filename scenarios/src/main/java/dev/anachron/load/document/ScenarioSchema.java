@@ -34,7 +34,7 @@ public final class ScenarioSchema {
 
     private final Catalogues catalogues;
 
-    private ScenarioSchema(Catalogues catalogues) {
+    ScenarioSchema(Catalogues catalogues) {
         this.catalogues = catalogues;
     }
 
@@ -94,7 +94,7 @@ public final class ScenarioSchema {
         return rule;
     }
 
-    private List<Key> settingsOf(String protocol) {
+    List<Key> settingsOf(String protocol) {
         return catalogues.protocols().stream()
                 .filter(one -> one.name().equals(protocol))
                 .flatMap(one -> SettingsReader.keys(one.settings()).stream())
@@ -102,7 +102,7 @@ public final class ScenarioSchema {
     }
 
     /** A system has its own options, and the settings of every protocol that may represent it. */
-    private List<Key> settingsOf(SystemProfile profile) {
+    List<Key> settingsOf(SystemProfile profile) {
         List<Key> keys = new ArrayList<>();
         for (Entry option : profile.part("options").entries()) {
             keys.add(new Key(
@@ -137,7 +137,7 @@ public final class ScenarioSchema {
                         first.meaning());
     }
 
-    private static Syntax workload(List<WorkloadKind> kinds) {
+    static Syntax workload(List<WorkloadKind> kinds) {
         List<Key> keys = kinds.stream()
                 .map(kind -> new Key(
                         kind.name(),
@@ -147,7 +147,7 @@ public final class ScenarioSchema {
         return Syntax.either(Syntax.oneOf(Key.names(keys)), Syntax.keys(keys));
     }
 
-    private List<Key> promises() {
+    List<Key> promises() {
         Syntax verdict = Syntax.oneOf(ExpectReader.VERDICTS.stream()
                 .flatMap(word -> Stream.of(word, "sometimes " + word))
                 .toList());

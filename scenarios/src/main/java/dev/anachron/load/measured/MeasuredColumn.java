@@ -349,8 +349,7 @@ final class MeasuredColumn {
                 first.place(path, all.get(0)),
                 all.size()
                         + " columns have values here; expected one, or a heading 'latency (ms)' over"
-                        + " the one that is meant, or in the scenario empirical: { file: …, column: "
-                        + (all.get(all.size() - 1) + 1) + " }");
+                        + " the one that is meant, or in the scenario empirical: { file: …, column: … } with its heading or number");
         return -1;
     }
 
@@ -360,6 +359,10 @@ final class MeasuredColumn {
                 : heading == null ? -1 : heading.cells().indexOf(choice.column);
         if (index >= 0 && index < first.cells().size()) {
             return index;
+        }
+        if (heading != null && heading.cells().contains(choice.column)) {
+            problems.add(first.place(path, 0), "this line ends before the column " + Text.quoted(choice.column) + "; expected each row on one line");
+            return -1;
         }
         problems.add(
                 first.place(path, 0),

@@ -314,6 +314,8 @@ public final class ClusterReader {
                         tree.place(),
                         "this scenario needs your program; expected --with and its"
                                 + " file, for example --with ./node.py");
+            } else if (SystemProfile.NAMES.contains(name)) {
+                problems.add(tree.place(), "'" + name + "' is a system, not a protocol; expected system: " + name);
             } else {
                 problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL);
             }

@@ -63,6 +63,7 @@ public final class DistanceNotices {
             }
         }
         noticeSmallMessages(given, setup, amongNodes, problems);
+        noticeFixedTimeout(given, written.value("expect") != null, cluster, problems);
         Map<String, ClientSettings> byName = new HashMap<>();
         setup.clients().stream()
                 .filter(plan -> !plan.hasSession())
@@ -87,6 +88,17 @@ public final class DistanceNotices {
                     notice(client, key, nanos, tripNanos, problems);
                 }
             }
+        }
+    }
+
+    /** Raft needs random time-outs to end split votes (section 5.2 of its paper). */
+    private static void noticeFixedTimeout(Mapping given, boolean expects, Setup.Cluster cluster, Problems problems) {
+        String key = "election-timeout";
+        Tree value = Tree.mappingOf(given.value("settings"), given.place()).value(key);
+        // A file with expectations may show split votes on purpose.
+        if (value != null && (!expects || value.place().line() == 0) && cluster.protocol() instanceof RaftProtocol && cluster.nodes().size() > 1 && !Tree.textOf(value).contains("..")) {
+            problems.notice(value.place(), "'" + key + "' has no range, so nodes may time out together and never elect a leader;"
+                    + " write for example 150ms..300ms, or under 'vary' [150ms..300ms, 300ms..600ms]");
         }
     }
 

@@ -70,7 +70,7 @@ public final class ExpectReader {
         }
         for (Entry entry : mapping.entries()) {
             if (!names.contains(entry.key())) {
-                problems.unknown(entry.place(), "expectation", entry.key(), names);
+                MeasureReader.unknown(entry.place(), "expectation", entry.key(), names, problems);
             } else if (!fits(entry.key())) {
                 boolean transactions = fitting.containsAll(Checkers.TRANSACTIONS);
                 problems.add(

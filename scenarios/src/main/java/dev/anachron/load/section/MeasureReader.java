@@ -82,4 +82,14 @@ public final class MeasureReader {
             problems.unknown(place, "client, group or region with clients", name, known);
         }
     }
+
+    /** Reports a name that is none of these measures and promises. */
+    static void unknown(Place place, String what, String name, List<String> known, Problems problems) {
+        String whole = SelectedMeasure.wholeOf(name);
+        if (known.contains(whole) && !SelectedMeasure.clientsOf(name).isEmpty()) {
+            problems.add(place, "'" + whole + "' exists only for all clients together; expected it without @");
+        } else {
+            problems.unknown(place, what, name, known, Problems.SEE_REFERENCE);
+        }
+    }
 }

@@ -168,7 +168,7 @@ public final class ToldReader {
                 && !about.isEmpty()
                 && !names.contains(about)
                 && Limits.measure(about).isEmpty()) {
-            problems.unknown(tree.place(), "measure or promise", about, names);
+            MeasureReader.unknown(tree.place(), "measure or promise", about, names, problems);
         }
         return about;
     }

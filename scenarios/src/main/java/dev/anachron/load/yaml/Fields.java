@@ -1,5 +1,6 @@
 package dev.anachron.load.yaml;
 
+import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -39,17 +40,20 @@ public final class Fields {
             Tree tree, String what, List<String> keys, String example, Problems problems) {
         if (!(tree instanceof Mapping mapping)) {
             boolean tight = Tree.textOf(tree).matches("[\\w.-]+:[^\\s:/].*");
-            problems.add(
-                    tree.place(),
-                    what + " is " + tree.kind()
-                            + (tight
-                                    ? "; a space is missing after the colon"
-                                    : "; expected a map " + example));
+            String text = what + " is " + tree.kind();
+            if (tight) {
+                problems.add(tree.place(), text + "; a space is missing after the colon");
+            } else {
+                problems.add(tree.place(), text + "; expected a map " + example, new Mistake.WrongShape(tree, "a map"));
+            }
             return null;
         }
         boolean hasUnknownKey = false;
         for (Entry entry : mapping.entries()) {
-            hasUnknownKey |= !problems.checkName(entry.place(), "key", entry.key(), keys);
+            if (!keys.contains(entry.key())) {
+                hasUnknownKey = true;
+                problems.unknownKey(entry, keys);
+            }
         }
         return new Fields(mapping, hasUnknownKey, problems);
     }
@@ -117,12 +121,15 @@ public final class Fields {
     /** The value of a key; null if there is none, which is reported. */
     public @Nullable Tree need(String key, String example) {
         Tree value = find(key);
-        if (value == null) {
-            missing(
-                    placeOf(key),
+        if (value == null && !isMisspelt(key)) {
+            problems.add(placeOf(key),
                     "'" + key + "' is missing; expected for example " + key + ": " + example);
         }
         return value;
+    }
+
+    private boolean isMisspelt(String key) {
+        return hasUnknownKey && Tree.keysOf(mapping).stream().anyMatch(other -> other.startsWith(key) || Nearest.of(other, List.of(key)) != null);
     }
 
     /** The entry with one of these keys; null for none or several, which is reported after the words of the rule. */
@@ -135,7 +142,7 @@ public final class Fields {
         }
         missing(
                 place(),
-                rule + ", not " + given.size() + "; expected one of " + String.join(", ", keys));
+                rule + ", not " + given.size() + "; expected " + Nearest.oneOf(keys));
         return null;
     }
 
@@ -174,10 +181,13 @@ public final class Fields {
                 return null;
             }
         }
-        problems.add(
-                tree.place(),
-                "this is " + tree.kind() + "; expected a single value" + range(tree)
-                        + quotes(tree));
+        String text = "this is " + tree.kind() + "; expected a single value";
+        String hint = range(tree) + quotes(tree);
+        if (hint.isEmpty()) {
+            problems.add(tree.place(), text, new Mistake.WrongShape(tree, "a single value"));
+        } else {
+            problems.add(tree.place(), text + hint);
+        }
         return null;
     }
 
@@ -251,7 +261,7 @@ public final class Fields {
         if (tree == null || tree instanceof Items) {
             return tree == null ? List.of() : ((Items) tree).items();
         }
-        problems.wrongKind(tree, what, "a list");
+        problems.add(tree.place(), what + " is " + tree.kind() + "; expected a list", new Mistake.WrongShape(tree, "a list"));
         return List.of();
     }
 

@@ -1,5 +1,8 @@
 package dev.anachron.load.yaml;
 
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.function.Function;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
 import dev.anachron.text.Nearest;
@@ -18,6 +21,9 @@ public final class Problems {
     /** More problems at a time are of no use. */
     private static final int AT_MOST = 100;
 
+    /** Follows a list of names that was cut short. */
+    public static final String SEE_REFERENCE = "; the manual's reference lists all";
+
     private final Set<Problem> found = new LinkedHashSet<>();
     private final Set<Problem> notices = new LinkedHashSet<>();
     /** The problems among those found that a lenient scenario may have. */
@@ -28,11 +34,27 @@ public final class Problems {
 
     private final Set<WrittenKey> used = new LinkedHashSet<>();
 
+    private final Map<Problem, Mistake> mistakes = new HashMap<>();
+
     /** All keys of one {@code --set} have the same place, so the name is needed, too. */
     private record WrittenKey(Place place, String name) {}
 
     public void add(Place place, String text) {
         found.add(new Problem(place, text));
+    }
+
+    void add(Place place, String text, Mistake mistake) {
+        add(place, text);
+        mistakes.put(new Problem(place, text), mistake);
+    }
+
+    /** Replaces the text of each mistake for which there is advice. */
+    public void advise(Function<Mistake, Optional<String>> advice) {
+        Set<Problem> before = all();
+        found.clear();
+        for (Problem one : before) {
+            add(one.place(), Optional.ofNullable(mistakes.get(one)).flatMap(advice).orElse(one.text()));
+        }
     }
 
     /** Reports something that runs, but may not be what its author meant. */
@@ -88,6 +110,7 @@ public final class Problems {
 
     public void addAll(Problems others) {
         found.addAll(others.found);
+        mistakes.putAll(others.mistakes);
         tolerable.addAll(others.tolerable);
         addNoticesOf(others);
     }
@@ -143,6 +166,14 @@ public final class Problems {
      */
     public void unknown(
             Place place, String what, String name, List<String> possible, String orElse) {
+        add(place, unknownText(what, name, possible, orElse));
+    }
+
+    void unknownKey(Tree.Entry entry, List<String> possible) {
+        add(entry.place(), unknownText("key", entry.key(), possible, Nearest.isLong(possible) ? SEE_REFERENCE : ""), new Mistake.UnknownKey(entry, possible));
+    }
+
+    private static String unknownText(String what, String name, List<String> possible, String orElse) {
         String meant = "";
         int colon = name.indexOf(':');
         if (colon > 0 && possible.contains(name.substring(0, colon))) {
@@ -156,7 +187,7 @@ public final class Problems {
             boolean similar = !orElse.isEmpty() && Nearest.of(name, possible) != null;
             meant = Nearest.expectation(name, possible) + (similar ? "" : orElse);
         }
-        add(place, "unknown " + what + " " + Text.quoted(name) + meant);
+        return "unknown " + what + " " + Text.quoted(name) + meant;
     }
 
     public boolean isEmpty() {

@@ -44,6 +44,9 @@ public final class Sweep {
          */
         void done(long seeds, List<Tally> tallies);
 
+        /** This many runs of the seed after the finished ones have ended. */
+        default void partlyDone(long seeds, int runs) {}
+
         /** The sweep was interrupted, and this folder has the page and the charts of its seeds so far. */
         default void previewed(Summary summary, Path folder) {}
     }
@@ -78,6 +81,7 @@ public final class Sweep {
                     batches.count(),
                     (batch, tasks) -> tasks.stream().allMatch(runs -> {
                         if (!take(runs)) {
+                            watcher.partlyDone(folder.seeds(), seed.size());
                             return true;
                         }
                         watcher.done(folder.seeds(), tallies);

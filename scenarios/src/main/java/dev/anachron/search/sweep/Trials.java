@@ -1,5 +1,6 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.scenario.Setup;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.SelectedMeasure;
@@ -142,6 +143,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** The scenario with the first combination. */
     public Loaded loaded() {
         return choices.get(0);
+    }
+
+    /** The set-up of each cell. */
+    public List<Setup> setups() {
+        return choices.stream().flatMap(one -> one.scenario().variants().stream()).map(Variant::setup).toList();
     }
 
     /** The cells, by combination and then by variant. */

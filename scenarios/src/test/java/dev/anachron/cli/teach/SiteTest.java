@@ -44,6 +44,7 @@ class SiteTest {
         assertThat(ran.code()).isZero();
         assertThat(ran.out()).isEqualTo("Site: " + site.resolve("index.html") + "\n");
         assertThat(ran.err()).isEqualTo("""
+                writing 2 scenarios, 0 experiments and the manual
                 ran monotonic-reads (1 of 2): every expectation met
                 ran own (2 of 2): nothing was expected
                 """);

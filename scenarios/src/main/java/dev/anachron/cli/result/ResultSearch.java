@@ -1,0 +1,81 @@
+package dev.anachron.cli.result;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.anachron.result.ResultFiles;
+import java.util.stream.Stream;
+import java.io.UncheckedIOException;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.StoredResult;
+import java.util.List;
+import dev.anachron.result.SweepFolder;
+import java.nio.file.Path;
+import dev.anachron.run.Shell;
+import dev.anachron.library.Library;
+
+/** Finds the result that a path is a part of, or else a command that repeats the run. */
+final class ResultSearch {
+    /** The deepest part of a result is variant/charts/picture. */
+    private static final int DEPTH = 3;
+
+    private ResultSearch() {}
+
+    static StoredResult from(Path given) throws DamagedResultException {
+        StoredResult stored;
+        try {
+            stored = StoredResult.read(given);
+        } catch (DamagedResultException e) {
+            if (given.endsWith(ResultFiles.RESULT) || isResult(given)) {
+                throw e;
+            }
+            stored = StoredResult.read(around(given));
+        }
+        if (!Files.exists(stored.scenarioFile())) {
+            throw new DamagedResultException(stored.scenarioFile() + ": there is no such file; 'replay' needs it beside "
+                    + ResultFiles.RESULT + ". If you have the scenario, type: anachron run SCENARIO --seed " + stored.seed());
+        }
+        return stored;
+    }
+
+    private static Path around(Path given) throws DamagedResultException {
+        Path folder = given;
+        for (int up = 0; up <= DEPTH && Files.exists(given); up++) {
+            if (isResult(folder)) {
+                return folder;
+            }
+            if (Files.exists(folder.resolve(SweepFolder.LINES))) {
+                throw new DamagedResultException(folder + " is a sweep; expected the result of a run. "
+                        + SweepFolder.LINES + " there has the command that repeats each run");
+            }
+            folder = folder.resolve("..").normalize();
+        }
+        throw new DamagedResultException(given + ": " + advice(given));
+    }
+
+    private static String advice(Path given) {
+        String name = given.toString();
+        boolean catalogued = new Library().names().contains(name);
+        List<Path> results = resultsIn(catalogued ? Path.of("out", name) : given);
+        if (!results.isEmpty()) {
+            return "is no result folder; type for example: anachron replay " + Shell.quoted(results.get(0).toString());
+        }
+        Path scenario = Files.isDirectory(given) && !catalogued ? given.resolve(ResultFiles.SCENARIO) : given;
+        if (catalogued || (Files.exists(scenario) && scenario.toString().matches(".*\\.ya?ml"))) {
+            return "is a scenario without a result. The same seed gives the same run, so type: anachron run " + Shell.quoted(scenario.toString());
+        }
+        return (Files.exists(given) ? "is in no result folder" : "there is no such file")
+                + "; type 'anachron replay out/SCENARIO/SEED', or 'anachron run' with a result's " + ResultFiles.SCENARIO;
+    }
+
+    private static List<Path> resultsIn(Path folder) {
+        try (Stream<Path> paths = Files.walk(folder, 2)) {
+            return paths.filter(ResultSearch::isResult).sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of();
+        }
+    }
+
+    private static boolean isResult(Path folder) {
+        return Files.isRegularFile(folder.resolve(ResultFiles.RESULT));
+    }
+}

@@ -1,0 +1,12 @@
+package dev.anachron.load.yaml;
+
+import java.util.List;
+
+/** A problem for which the rest of the file may give better advice than its reader has. */
+public sealed interface Mistake {
+    /** A key that its map does not have. */
+    record UnknownKey(Tree.Entry entry, List<String> possible) implements Mistake {}
+
+    /** A list, a map or a single value in a place for another one of these. */
+    record WrongShape(Tree value, String expected) implements Mistake {}
+}
