@@ -1,6 +1,7 @@
 package dev.anachron.load;
 
 import dev.anachron.load.variant.AnotherSeed;
+import dev.anachron.load.document.KeyAdvice;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
@@ -390,6 +391,7 @@ VariantProblems found = new VariantProblems(problems, selected.size());
             if (lenient) {
                 own.tolerate();
             }
+            KeyAdvice.give(tree, catalogues, own);
             found.add(plan, own);
             problems.addNoticesOf(own);
             ResolvedNemesis resolved = content.resolved();
@@ -423,6 +425,7 @@ VariantProblems found = new VariantProblems(problems, selected.size());
                                 : ResolvedYaml.write(marked.apply(resolved.tree())));
             }
         }
+        KeyAdvice.give(root, catalogues, problems);
         found.throwIfAny();
         return variants;
     }
