@@ -63,7 +63,7 @@ public final class Remarks {
                 .toList();
         // A store that answers nothing keeps every promise.
         if (tally.mean("requests.answered") != 0 || tally.mean("requests.offered") == 0) {
-            add("kept ", models.isEmpty() ? tally.held() : strongest(models), names, parts);
+            add("kept ", (models.isEmpty() ? tally.held() : strongest(models)).stream().limit(names).toList(), names, parts);
         }
         return parts.isEmpty() ? "no promise tested" : String.join("; ", parts);
     }
@@ -96,7 +96,7 @@ public final class Remarks {
         }
         if (tally.vacuous().count() > 0 && !estimate.result().failures().areAll()) {
             caveats.add(
-                    "a fault or the load had no effect" + inRuns(tally.vacuous().count(), tally));
+                    "little was tested" + inRuns(tally.vacuous().count(), tally));
         }
         FailureCount failures = estimate.result().failures();
         estimate.failure()

@@ -41,7 +41,7 @@ class CaveatsTest {
             sweep fixed-timeout                                                        | 'election-timeout' has no range
             """)
     void theAnswerHasItsCaveat(String command, String caveat) {
-        assertThat(said(command)).containsOnlyOnce(caveat).doesNotContain("a fault or the load");
+        assertThat(said(command)).containsOnlyOnce(caveat).doesNotContain("little was tested");
     }
 
     @Test

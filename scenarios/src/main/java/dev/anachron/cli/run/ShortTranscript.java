@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.scenario.Expectation;
 import java.util.HashSet;
 import java.util.Set;
 import dev.anachron.check.Verdict.Status;
