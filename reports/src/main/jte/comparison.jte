@@ -2,7 +2,7 @@
 @import dev.anachron.page.PageView
 @param PageView page
 <section id="comparison">
-<h2>${page.variants().size() > 1 ? "All variants" : "Numbers"}</h2>
+<details class="fold" open="${!page.published().rows().isEmpty()}"><summary><h2>${page.variants().size() > 1 ? "All variants" : "Numbers"}</h2></summary>
 @template.charts(pictures = page.shownPictures(), place = "all")
 @if(!page.published().rows().isEmpty())@template.published(published = page.published())@endif
 <details class="more"><summary><h3>Verdicts and numbers in one table</h3></summary>
@@ -72,4 +72,6 @@
 </details>
 </section>
 @endif
+@template.sides(sides = page.sides())
+</details>
 </section>

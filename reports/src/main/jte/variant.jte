@@ -1,4 +1,5 @@
 @import dev.anachron.picture.view.chart.Chart.Section
+@import dev.anachron.page.ChartOrder
 @import dev.anachron.page.VariantView
 @import dev.anachron.page.PageView
 @param VariantView variant
@@ -6,6 +7,7 @@
 @param int film
 @param boolean pictured = false
 @param boolean named = true
+@param boolean stalenessFirst = false
 !{var id = variant.row().anchor();}
 !{var enlarged = !variant.timeline().closeHeading().isEmpty() && variant.glance().wide().isEmpty();}
 <section class="variant${pictured ? " shown" : variant.row().mark().wrong() ? " also" : ""}" id="${id}">
@@ -21,6 +23,7 @@
 <p>What holds only because nothing tried it is marked so among the expectations.</p>
 </aside>@endif
 
+@template.charts(pictures = ChartOrder.open(variant, stalenessFirst), place = id)
 <div class="tale${variant.why().steps().isEmpty() ? " plain" : ""}">
 @if(!variant.why().title().isEmpty())
 <div class="told">
@@ -42,8 +45,7 @@
 @if(!pictured)<div class="pictured">@template.glance(variant = variant, named = true)</div>@endif
 </div>
 </div>
-<p class="counts">@for(var sentence : variant.story())<span>${sentence}</span> @endfor</p>@template.departures(sentences = variant.row().departures().sentences())
-@template.charts(pictures = variant.openCharts(), place = id)
+@template.departures(sentences = variant.row().departures().sentences())
 @if(!variant.lesson().questions().isEmpty())
 <ol class="asked" hidden>
 @for(var question : variant.lesson().questions())
@@ -54,7 +56,7 @@
 @if(!variant.blame().isEmpty())
 <h3>Which faults it took</h3>
 <p class="blame">@for(var piece : variant.blame())@if(piece.fault() >= 0)<button type="button" data-fault="${piece.fault()}" data-at="${piece.atNanos()}">${piece.text()}</button>@elseif(piece.message() >= 0)<button type="button" data-message="${piece.message()}" data-at="${piece.atNanos()}">${piece.text()}</button>@else${piece.text()}@endif@endfor</p>
-<p class="note">Found by running the same again, from the same seed, without some of its faults. Choose a fault to see it. “What if?” below then has the command that runs all without it.</p>
+<p class="note">Found by running the same again, from the same seed, without some of its faults. Choose a fault to see it. “What if?” under “More about this run” then has the command that runs all without it.</p>
 @endif
 @if(!variant.charts(Section.ODDS).isEmpty())
 <h3>When it was lost</h3>
@@ -69,6 +71,25 @@
 @endif
 @endif
 
+@if(variant.hasTimeline() && !imprint.recorded())
+<div class="still">
+<h3>What the clients saw</h3>
+<figure class="wide">
+<div class="scroll" tabindex="0" role="region" aria-label="Timeline of the whole run">$unsafe{variant.timeline().overview()}</div>
+<figcaption>The whole run. Each client has a lane: reads above, writes below, each bar from question to answer.@if(enlarged) The dashed frame is enlarged below.@endif</figcaption>
+@template.swatches(marks = variant::shows)
+</figure>
+@if(enlarged)
+<h4>${variant.timeline().closeHeading()}</h4>
+<figure class="wide">
+<div class="scroll" tabindex="0" role="region" aria-label="Close view of the timeline">$unsafe{variant.timeline().closeUp()}</div>
+<figcaption>Every bar is one operation, the number under it what was read or written. Point at a bar for its times.</figcaption>
+</figure>
+@endif
+</div>
+@endif
+<details class="fold" open="${imprint.recorded()}"><summary><h3>More about this run</h3></summary>
+<p class="counts">@for(var sentence : variant.story())<span>${sentence}</span> @endfor</p>
 @if(!imprint.recorded())
 <section class="player" aria-label="What happened, moment by moment">
 @if(variant.hasTimeline())
@@ -94,26 +115,9 @@
 </details>
 </section>
 @endif
-@if(variant.hasTimeline() && !imprint.recorded())
-<div class="still">
-<h3>What the clients saw</h3>
-<figure class="wide">
-<div class="scroll" tabindex="0" role="region" aria-label="Timeline of the whole run">$unsafe{variant.timeline().overview()}</div>
-<figcaption>The whole run. Each client has a lane: reads above, writes below, each bar from question to answer.@if(enlarged) The dashed frame is enlarged below.@endif</figcaption>
-@template.swatches(marks = variant::shows)
-</figure>
-@if(enlarged)
-<h4>${variant.timeline().closeHeading()}</h4>
-<figure class="wide">
-<div class="scroll" tabindex="0" role="region" aria-label="Close view of the timeline">$unsafe{variant.timeline().closeUp()}</div>
-<figcaption>Every bar is one operation, the number under it what was read or written. Point at a bar for its times.</figcaption>
-</figure>
-@endif
-</div>
-@endif
-@if(!variant.foldedCharts().isEmpty())
+@if(!ChartOrder.folded(variant).isEmpty())
 <details class="more"><summary><h3>More charts</h3></summary>
-@template.charts(pictures = variant.foldedCharts(), place = id)
+@template.charts(pictures = ChartOrder.folded(variant), place = id)
 </details>
 @endif
 
@@ -209,5 +213,6 @@
 </div>
 @endif
 </div>
+</details>
 </details>
 </section>

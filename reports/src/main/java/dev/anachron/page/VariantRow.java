@@ -144,6 +144,10 @@ public record VariantRow(
         return !transactions.equals(TransactionCost.NONE);
     }
 
+    boolean hasStaleReads() {
+        return !List.of("0", Texts.NOTHING).contains(staleReads);
+    }
+
     boolean hasElections() {
         return !List.of("0", Texts.NOTHING).contains(elections);
     }

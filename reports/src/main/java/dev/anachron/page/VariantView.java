@@ -58,10 +58,6 @@ public record VariantView(
         SummaryPicture glance,
         Lesson lesson) {
 
-    /** By their names, which stored pages have, too. */
-    private static final List<String> OPEN_CHARTS = List.of(
-            "latency", "latency-distribution", "staleness", "staleness-distribution", "nodes");
-
     /** Whether a timeline has an element with this class. */
     public boolean shows(String mark) {
         return hasClass(timeline.overview(), mark) || hasClass(timeline.closeUp(), mark);
@@ -185,23 +181,6 @@ public record VariantView(
         public String svg(String place) {
             return Svg.render(figure.drawing(), place + "-" + name);
         }
-    }
-
-    /** The charts that follow the story: those of latency and staleness that have something to show. */
-    public List<Picture> openCharts() {
-        return OPEN_CHARTS.stream()
-                .flatMap(name -> charts.stream().filter(chart -> chart.name().equals(name)))
-                .filter(Picture::hasMarks)
-                .toList();
-    }
-
-    /** The charts that open on request. */
-    public List<Picture> foldedCharts() {
-        return charts.stream()
-                .filter(chart -> chart.section() == Chart.Section.MORE
-                        || chart.section() == Chart.Section.CLOCKS)
-                .filter(chart -> chart.hasMarks() && !OPEN_CHARTS.contains(chart.name()))
-                .toList();
     }
 
     /** The charts of a section. */

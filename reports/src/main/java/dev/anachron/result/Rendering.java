@@ -43,7 +43,8 @@ public record Rendering(boolean page, List<String> charts, boolean svg, boolean 
         return Stream.concat(charts, Stream.of(TIMELINE, WHY)).toList();
     }
 
+    /** A chosen chart brings the one that compares the variants in the same quantity. */
     boolean has(String chart) {
-        return charts.contains(chart);
+        return charts.stream().anyMatch(one -> chart.equals(one) || chart.equals(one + "-by-variant"));
     }
 }

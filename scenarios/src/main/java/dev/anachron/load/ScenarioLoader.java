@@ -224,8 +224,23 @@ public final class ScenarioLoader {
         Mapping root = whole(problems);
         List<Knob> written = knobs(root, new Problems());
         return written.isEmpty()
-                ? knobs(DerivedKnobs.in(root, catalogues.protocols()), new Problems())
+                ? knobs(DerivedKnobs.in(root, catalogues.protocols(), setups(root)), new Problems())
                 : written;
+    }
+
+    /** Those of all variants, so that the knobs do not depend on which of them run. */
+    private List<Setup> setups(Mapping root) {
+        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, new Problems()));
+        List<Setup> setups = new ArrayList<>();
+        for (Plan plan : head.plans()) {
+            Problems ignored = new Problems();
+            Setup setup = VariantContent.withoutNotices(
+                    ResolvedYaml.variant(root, plan, ignored), head.seed(), catalogues, ignored).setup();
+            if (setup != null) {
+                setups.add(setup);
+            }
+        }
+        return setups;
     }
 
     private List<Knob> knobs(Mapping root, Problems problems) {

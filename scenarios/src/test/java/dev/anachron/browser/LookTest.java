@@ -73,19 +73,69 @@ class LookTest {
     }
 
     @Test
-    void aPageHasSixScreensAndThePictureIsInSightOfItsKnobs(Screen screen) {
+    void aPageHasFourScreensAndThePictureIsInSightOfItsKnobs(Screen screen) {
         try (Opened opened =
                 screen.running(screen.pages().made("dethroned-leader"), "").ready()) {
             opened.page().setViewportSize(1366, 768);
             opened.until(
                     "document.documentElement.dataset.unrolled === 'true' && !!document.querySelector('.knob')");
+            opened.page().locator(".workshop > summary").click();
             BoundingBox picture = opened.page().locator(".answer .glance").boundingBox();
             BoundingBox knobs = opened.page().locator(".knobs").boundingBox();
 
             assertThat((Integer) opened.page().evaluate("document.scrollingElement.scrollHeight"))
-                    .isLessThanOrEqualTo(6 * 768);
+                    .isLessThanOrEqualTo(4 * 768);
             assertThat(knobs.y + knobs.height - picture.y).isLessThanOrEqualTo(768);
-            assertThat(opened.in(1, "> .charts svg").count()).isEqualTo(4);
+            assertThat(opened.in(1, "> .charts svg").count()).isEqualTo(2);
+        }
+    }
+
+    /** All that begins in the window, also in pictures. A number is a word. */
+    private static final String WORDS_IN_SIGHT = """
+            () => {
+              const words = [];
+              const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+              while (texts.nextNode()) {
+                const range = document.createRange();
+                range.selectNode(texts.currentNode);
+                const box = range.getBoundingClientRect();
+                if (texts.currentNode.parentElement.checkVisibility() && box.right > 0 && box.top < innerHeight) {
+                  words.push(...texts.currentNode.data.split(/\\s+/).filter(word => /\\w/.test(word)));
+                }
+              }
+              return words;
+            }""";
+
+    @ParameterizedTest
+    @CsvSource({"dethroned-leader", "monotonic-reads"})
+    void theFirstScreenHasFewWordsAndTheSubjectComesNext(String scenario, Screen screen) {
+        try (Opened opened = screen.running(screen.pages().made(scenario), "").ready()) {
+            opened.page().setViewportSize(1366, 768);
+            opened.until("!!document.querySelector('.knob')");
+            assertThat((List<?>) opened.page().evaluate(WORDS_IN_SIGHT)).hasSizeBetween(100, 200);
+            Locator choice = opened.page().locator("a[href='#variant-2']:visible");
+            assertThat(choice.count()).isOne();
+            assertThat(choice.boundingBox().y + choice.boundingBox().height).isLessThan(768);
+            Locator charts = opened.page().locator(".chart:visible");
+            assertThat(charts.count()).isEqualTo(2);
+            assertThat(charts.first().textContent()).contains("Staleness over time");
+            assertThat(charts.last().boundingBox().y).isLessThan(opened.in(1, ".tale").boundingBox().y);
+
+            opened.page().setViewportSize(390, 664);
+            assertThat((List<?>) opened.page().evaluate(WORDS_IN_SIGHT)).hasSizeLessThanOrEqualTo(200);
+            assertThat(opened.page().locator(".kicker").boundingBox().height).as("one line").isLessThan(30);
+        }
+    }
+
+    @Test
+    void aLinkOpensTheFoldThatHidesItsTarget(Screen screen) {
+        try (Opened opened = screen.open(screen.pages().dethroned(), "#comparison").ready()) {
+            assertThat(opened.page().locator("#comparison .chart").first().isVisible()).isTrue();
+            opened.page().evaluate("location.hash = '#variant-1-latency-distribution-title'");
+            opened.settle();
+            assertThat(opened.in(1, ".more .chart").first().isVisible()).isTrue();
+            opened.page().locator("a.watch").click();
+            assertThat(opened.in(1, ".tale").boundingBox().y).isBetween(0.0, 200.0);
         }
     }
 
@@ -116,6 +166,7 @@ class LookTest {
             assertThat(sections.getAttribute("id")).isEqualTo("variant-2");
             assertThat(picture.textContent()).contains("This happens in ‘lease-drift’");
             assertThat(opened.page().locator(".now b").textContent()).isEqualTo("lease-drift");
+            opened.in(2, ".fold > summary").click();
             assertThat(opened.in(2, "summary:visible").allTextContents())
                     .contains("Clocks and leases");
 
@@ -124,6 +175,7 @@ class LookTest {
 
             assertThat(sections.getAttribute("id")).isEqualTo("variant-1");
             assertThat(picture.textContent()).doesNotContain("lease-drift");
+            opened.in(1, ".fold > summary").click();
             assertThat(opened.in(1, "summary:visible").allTextContents())
                     .contains("Logs and state of each node")
                     .doesNotContain("Clocks and leases");

@@ -124,7 +124,7 @@ final class Opened implements AutoCloseable {
     Locator view(int variant, String name) {
         Locator view = in(variant, ".view[data-view=" + name + "]");
         view.evaluate(
-                "view => { const panel = view.closest('details'); if (panel) panel.open = true; }");
+                "view => { for (let up = view; up; up = up.parentElement) if (up.matches('details')) up.open = true; }");
         view.scrollIntoViewIfNeeded();
         settle();
         return view;
@@ -133,7 +133,7 @@ final class Opened implements AutoCloseable {
     /** All views of the chosen variant and of the comparison have been on the screen once. */
     void seeAll() {
         page.evaluate(
-                "() => document.querySelectorAll('.player > details').forEach(one => one.open = true)");
+                "() => document.querySelectorAll('main .fold, .player > details').forEach(one => one.open = true)");
         for (Locator view :
                 page.locator(":is(.chosen, #comparison) :not([hidden]) > .view").all()) {
             view.scrollIntoViewIfNeeded();

@@ -74,6 +74,7 @@ class ThreeBrowsersIT {
 
     private static void turnsAKnob(WebDriver browser) throws Exception {
         browser.until(SETTLED.formatted(0));
+        browser.click("//summary[. = 'Change it']");
         browser.value("document.getElementById('knob-faults-1-for').focus()");
         browser.press(WebDriver.ARROW_LEFT);
         browser.until(SETTLED.formatted(1));

@@ -27,7 +27,7 @@ class WorkshopTest {
     private static final String SHOWN = """
             () => {
               Anachron.stopPage();
-              return ['header.answer', 'nav', 'main', '#legend'].map(part => {
+              return ['header.answer', 'main', '#legend'].map(part => {
                 const one = document.querySelector(part).cloneNode(true);
                 one.querySelectorAll('[style]').forEach(styled => styled.removeAttribute('style'));
                 one.querySelectorAll('details').forEach(opened => opened.removeAttribute('open'));
@@ -63,6 +63,7 @@ class WorkshopTest {
     void knobsAreTurnedByKeysAndStayInTheHand(Screen screen) {
         try (Opened opened = screen.running(screen.pages().dethroned(), "").ready()) {
             opened.until(SETTLED.formatted(0));
+            opened.page().locator(".workshop > summary").click();
             opened.page().locator(CUT).focus();
             opened.press("ArrowLeft");
             opened.until(SETTLED.formatted(1));
@@ -84,6 +85,7 @@ class WorkshopTest {
         try (Opened opened = screen.running(screen.pages().dethroned(), link).ready()) {
             opened.until(SETTLED.formatted(1));
             assertThat(opened.time()).isEqualTo("2.500000s");
+            assertThat(opened.page().locator(CUT).isVisible()).isTrue();
             assertThat(opened.page().locator(".now b").textContent()).isEqualTo("lease-drift");
             assertThat(opened.page().locator("#command").textContent())
                     .startsWith("anachron run dethroned-leader --seed 8 ")
@@ -119,6 +121,7 @@ class WorkshopTest {
     void theEditorSaysWhatValidateSays(Screen screen) {
         try (Opened opened = screen.running(screen.pages().dethroned(), "").ready()) {
             opened.until(SETTLED.formatted(0));
+            opened.page().locator(".workshop > summary").click();
             opened.page().locator(".editor summary").click();
             Locator text = opened.page().locator(".editor textarea");
             String yaml = text.inputValue();

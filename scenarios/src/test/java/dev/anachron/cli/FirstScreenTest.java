@@ -34,7 +34,7 @@ class FirstScreenTest {
     void thePictureShowsWhatWentWrongAndWhy(String scenario, String count, String captions)
             throws IOException {
         String page = page(scenario);
-        String screen = page.substring(page.indexOf("<header"), page.indexOf("<nav"));
+        String screen = page.substring(page.indexOf("<header"), page.indexOf("</header>"));
         assertThat(screen).contains("<svg", ">" + count + "<");
         String list = screen.substring(screen.indexOf("<ol>"), screen.indexOf("</ol>"));
         List<String> told = CAPTION.matcher(list)
@@ -57,7 +57,7 @@ class FirstScreenTest {
         String page = page(scenario);
         Path result = folder.resolve("result");
 
-        assertThat(page.substring(page.indexOf("<header"), page.indexOf("<nav")))
+        assertThat(page.substring(page.indexOf("<header"), page.indexOf("</header>")))
                 .contains("class=\"diagram wide\"");
         assertThat(Ran.of("report", result.toString(), "--charts", "why").code())
                 .isZero();
@@ -73,7 +73,7 @@ class FirstScreenTest {
     @Test
     void wordsAreExplainedInTheHeader() throws IOException {
         String page = page("quorum-overlap");
-        String screen = page.substring(page.indexOf("<header"), page.indexOf("<nav"));
+        String screen = page.substring(page.indexOf("<header"), page.indexOf("</header>"));
         assertThat(screen)
                 .contains(
                         "A quorum is a group of nodes",

@@ -66,8 +66,17 @@ class KnobsTest {
                 .extracting(knob -> knob.path() + ", " + knob.label() + ": " + knob.value())
                 .containsExactly(
                         "faults.2.for, Length of the partition: 4s",
-                        "cluster.settings.reads, How reads are answered: read-index",
+                        "cluster.settings.reads, How strong reads are answered: read-index",
                         "network.latency, Latency of the network: 2ms");
+    }
+
+    @Test
+    void theWayOfStrongReadsIsOfferedOnlyIfAVariantHasSome() throws InvalidScenarioException {
+        String yaml = PLAIN.replace("workload: register,",
+                "workload: { register: { reads: 0% } }, rate: 5/s }, { name: c2, workload: register, consistency: eventual,");
+        assertThat(knobs(yaml)).extracting(Knob::path).containsExactly("faults.2.for", "network.latency");
+        assertThat(knobs(yaml + "variants: { strong: { clients.c2.consistency: strong } }"))
+                .extracting(Knob::path).contains("cluster.settings.reads");
     }
 
     /** A scenario whose variants read in different ways has a choice of them already. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Titles are about the subject of the scenario, and faults are labelled in words. */
 class ChartTitlesTest {
-    private static Report report(Source source) throws Exception {
+    static Report report(Source source) throws Exception {
         Scenario scenario = ScenarioLoader.load(source, Overrides.NONE).scenario();
         return Runs.compose(
                 scenario,

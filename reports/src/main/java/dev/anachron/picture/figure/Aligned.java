@@ -15,7 +15,7 @@ public final class Aligned {
     public static List<Figure> of(List<Figure> all) {
         List<Figure> figures = inOneUnit(all);
         List<Axis> x = axes(figures.stream().map(Figure::x).toList());
-        List<Axis> y = axes(figures.stream().map(Figure::y).toList());
+        List<Axis> y = axes(figures.stream().map(figure -> figure.y().withUsualTicks()).toList());
         List<Figure> aligned = new ArrayList<>();
         for (Figure figure : figures) {
             int i = aligned.size();
@@ -38,13 +38,13 @@ public final class Aligned {
     }
 
     private static boolean measuredIn(Figure figure, String unit) {
-        return figure.y() instanceof Axis.Numbers numbers
+        return figure.y().withUsualTicks() instanceof Axis.Numbers numbers
                 && numbers.scale() == Scale.LINEAR
                 && numbers.unit().equals(unit);
     }
 
     private static Figure inSeconds(Figure figure) {
-        Axis.Numbers millis = (Axis.Numbers) figure.y();
+        Axis.Numbers millis = (Axis.Numbers) figure.y().withUsualTicks();
         return new Figure(
                 figure.heading(),
                 figure.x(),

@@ -6,6 +6,11 @@ import java.util.List;
 
 /** One side of a picture. */
 public sealed interface Axis {
+    /** The same axis without a choice of ticks. */
+    default Axis withUsualTicks() {
+        return this instanceof Ticked ticked ? ticked.numbers() : this;
+    }
+
     /** Its label; empty if it is obvious. */
     String label();
 

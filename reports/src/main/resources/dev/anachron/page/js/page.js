@@ -109,7 +109,7 @@ let chosen = '';
 function chooseNone() {
   chosen = '';
   document.querySelectorAll('.variant.chosen').forEach(one => { one.classList.remove('chosen'); });
-  document.querySelectorAll(':is(nav, .remedies) a').forEach(link => {
+  document.querySelectorAll('.remedies a').forEach(link => {
     link.removeAttribute('aria-current');
   });
   document.querySelectorAll('.answer .glance.copied').forEach(copy => { copy.remove(); });
@@ -128,7 +128,7 @@ export function chooseVariant(anchor) {
   chooseNone();
   chosen = anchor;
   section.classList.add('chosen');
-  document.querySelectorAll(':is(nav, .remedies) a[href="#' + anchor + '"]').forEach(link => {
+  document.querySelectorAll('.remedies a[href="#' + anchor + '"]').forEach(link => {
     link.setAttribute('aria-current', 'true');
   });
   document.querySelectorAll('.answer .watch').forEach(link => { link.setAttribute('href', '#' + anchor); });
@@ -165,6 +165,22 @@ export function atEnd(signal, undo) {
   signal.addEventListener('abort', undo, { once: true });
 }
 
+/** Opens the folds around an element, and the one that is all of its content. */
+function unfold(element) {
+  const start = element.querySelector(':scope > details:only-child') || element;
+  for (let fold = start.closest('details'); fold; fold = fold.parentElement.closest('details')) {
+    fold.setAttribute('open', '');
+  }
+}
+
+/** Leads to the part that the address names, if a fold hides it. */
+export function landInFold() {
+  const target = document.getElementById(location.hash.slice(1));
+  if (target && target.matches('details *, :has(> details:only-child)')) {
+    land(target);
+  }
+}
+
 /**
  * Scrolls to an element and keeps it in its place while drawings above it get their height, until the reader moves
  * the page by hand.
@@ -173,6 +189,7 @@ export function land(element) {
   const held = new AbortController();
   landed.abort();
   landed = held;
+  unfold(element);
   element.scrollIntoView({ block: 'start', behavior: 'instant' });
   const top = element.getBoundingClientRect().top;
   const watch = new ResizeObserver(() => {
@@ -204,12 +221,12 @@ function turnTo(anchor) {
 
 /** A link within the page leads to its section. A card only changes the picture above it, so the page stays. */
 function lands(signal) {
-  const go = (target, stays) => {
+  const go = (target, place) => {
     if (target.matches('.variant')) {
       turnTo(target.id);
     }
-    if (!stays) {
-      land(target);
+    if (place) {
+      land(place);
     }
   };
   document.addEventListener('click', event => {
@@ -218,13 +235,16 @@ function lands(signal) {
     if (target && !event.defaultPrevented) {
       event.preventDefault();
       history.pushState(null, '', link.hash);
-      go(target, link.closest('.remedies') !== null);
+      const place = link.matches('.watch, .skip') && target.querySelector('.tale') || target;
+      go(target, link.closest('.remedies') ? null : place);
     }
   }, { signal });
   addEventListener('hashchange', () => {
     const target = document.getElementById(location.hash.slice(1));
     if (target && target.matches('.variant')) {
-      go(target, false);
+      go(target, target);
+    } else {
+      landInFold();
     }
   }, { signal });
 }

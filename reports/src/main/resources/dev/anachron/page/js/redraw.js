@@ -3,7 +3,7 @@ import { readFilms } from './film.js';
 import { session } from './session.js';
 import { openAtStory, startPage, stopPage } from './start.js';
 
-const PARTS = ['header.answer', 'nav', 'main', '#legend'];
+const PARTS = ['header.answer', 'main', '#legend'];
 
 function parsed(html) {
   const template = document.createElement('template');
@@ -13,7 +13,7 @@ function parsed(html) {
 
 /** The heading that is being read, and where it is on the screen. */
 function place() {
-  const heading = Array.from(document.querySelectorAll('main :is(h2, h3, h4)')).find(one => one.clientHeight > 0 && one.getBoundingClientRect().bottom > 60);
+  const heading = Array.from(document.querySelectorAll('main :is(h2, h3, h4)')).find(one => one.clientHeight > 0 && !one.closest('details:not([open])') && one.getBoundingClientRect().bottom > 60);
   const section = heading && heading.closest('section[id]');
   const panel = document.querySelector('.workshop');
   return scrollY === 0 || (panel && panel.getBoundingClientRect().bottom > 60) || !heading || heading.getBoundingClientRect().top > innerHeight ? null
@@ -55,8 +55,8 @@ function keepShape(old, fresh) {
       views[number].style.minHeight = view.clientHeight + 'px';
     }
   });
-  const details = fresh.querySelectorAll('details.more');
-  old.querySelectorAll('details.more').forEach((one, number) => {
+  const details = fresh.querySelectorAll('details:is(.more, .fold)');
+  old.querySelectorAll('details:is(.more, .fold)').forEach((one, number) => {
     if (details[number]) {
       details[number].open = one.open;
     }

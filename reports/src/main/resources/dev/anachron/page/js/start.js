@@ -2,7 +2,7 @@
 import { linkCharts } from './charts.js';
 import { Film } from './film.js';
 import { offerLesson } from './lesson.js';
-import { atEnd, chooseVariant, firstVariant, furnish } from './page.js';
+import { atEnd, chooseVariant, firstVariant, furnish, landInFold } from './page.js';
 import { session } from './session.js';
 import { Stage } from './stage.js';
 import { addStory } from './tale.js';
@@ -302,4 +302,5 @@ export function startPage(films, open) {
 /** What works before the films are read. */
 export function preparePage() {
   furnish(life.signal);
+  landInFold();
 }

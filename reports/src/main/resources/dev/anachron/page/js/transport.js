@@ -238,7 +238,7 @@ function help() {
 
 /** The first heading or sentence on the screen that is there in large type, too. */
 function reading() {
-  const marks = document.querySelectorAll('main :is(h2, h3, h4, .why li):not(.more *)');
+  const marks = document.querySelectorAll('main :is(h2, h3, h4, .why li):not(.more *, .fold *)');
   return Array.from(marks).find(mark => mark.clientHeight > 0 && mark.getBoundingClientRect().top > 50);
 }
 

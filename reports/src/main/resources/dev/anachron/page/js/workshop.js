@@ -138,10 +138,12 @@ class Workshop {
     /** @type {?AbortSignal} */
     this.signal = null;
     this.experiment = experiment;
-    this.box = document.createElement('section');
-    this.box.className = 'workshop';
-    this.box.setAttribute('aria-label', 'Change it');
-    document.querySelector('header.answer').after(this.box);
+    this.fold = document.createElement('details');
+    this.fold.className = 'workshop fold';
+    this.fold.toggleAttribute('open', Boolean(experiment.original.editing));
+    make(this.fold, 'summary', '', 'Change it');
+    document.querySelector('header.answer').after(this.fold);
+    this.box = make(this.fold, 'div');
     this.knobs = make(this.box, 'div', 'knobs');
     this.status = make(this.box, 'p', 'status');
     this.status.setAttribute('role', 'status');
@@ -214,7 +216,11 @@ class Workshop {
     this.seed.value = experiment.seed;
     this.reset.hidden = experiment.isOriginal();
     this.status.textContent = this.told();
-    this.status.classList.toggle('problem', experiment.problem !== '' || experiment.refused.length > 0);
+    const failed = experiment.problem !== '' || experiment.refused.length > 0;
+    this.status.classList.toggle('problem', failed);
+    if (failed || !experiment.isOriginal()) {
+      this.fold.setAttribute('open', ''); // the reader of a link must see what it changed
+    }
     document.documentElement.classList.toggle('stale', experiment.running);
     if (!experiment.running && experiment.problem === '') {
       this.look();

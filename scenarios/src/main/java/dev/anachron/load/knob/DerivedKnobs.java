@@ -1,5 +1,7 @@
 package dev.anachron.load.knob;
 
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.scenario.Setup;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
@@ -24,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class DerivedKnobs {
     private static final Trees TREES = new Trees(Place.option("a derived knob"));
     private static final String LATENCY = "network.latency";
+    private static final String STRONG_READS = "raft/reads";
     private static final long MILLI = 1_000_000;
 
     /** The labels of the settings that decide on the result of reads, by protocol, since one name can mean several things. */
     private static final Map<String, String> READING = Map.of(
-            "raft/reads", "How reads are answered",
+            STRONG_READS, "How strong reads are answered",
             "multi-primary/conflicts", "How conflicts are resolved",
             "primary-backup/replication", "How writes are replicated",
             "quorum/read-repair", "How reads repair old copies",
@@ -43,10 +46,10 @@ public final class DerivedKnobs {
     }
 
     /** The scenario with such knobs added. Some of them may not fit, and are removed later. */
-    public static Mapping in(Mapping root, List<Protocol> protocols) {
+    public static Mapping in(Mapping root, List<Protocol> protocols, List<Setup> setups) {
         DerivedKnobs derived = new DerivedKnobs(root);
         derived.fault();
-        derived.reading(protocols);
+        derived.reading(protocols, setups);
         derived.latency();
         return derived.root.with(TREES.entry(KnobsReader.KEY, derived.knobs));
     }
@@ -80,8 +83,8 @@ public final class DerivedKnobs {
                 .orElse("fault");
     }
 
-    /** Adds the way of reading, unless the variants differ in it. */
-    private void reading(List<Protocol> protocols) {
+    /** Adds the way of reading, unless the variants differ in it or no read uses it. */
+    private void reading(List<Protocol> protocols, List<Setup> setups) {
         String name = Tree.textOf(at("cluster.protocol"));
         List<Setting> settings = protocols.stream()
                 .filter(protocol -> protocol.name().equals(name))
@@ -90,8 +93,10 @@ public final class DerivedKnobs {
                 .orElse(List.of());
         for (Setting setting : settings) {
             String path = "cluster.settings." + setting.name();
-            String label = READING.get(name + "/" + setting.name());
-            if (label != null && !isVaried(path)) {
+            String key = name + "/" + setting.name();
+            String label = READING.get(key);
+            boolean used = !key.equals(STRONG_READS) || setups.stream().anyMatch(DerivedKnobs::mayReadStrongly);
+            if (label != null && used && !isVaried(path)) {
                 if (at(path) == null) {
                     root = Changes.apply(
                             root, TREES.entry(path, setting.fallback()), new Problems());
@@ -100,6 +105,16 @@ public final class DerivedKnobs {
                 knobs.add(TREES.map("path", path, "label", label, "choices", setting.choices()));
             }
         }
+    }
+
+    /** A read at a level between eventual and strong can fall back to a strong one. */
+    private static boolean mayReadStrongly(Setup setup) {
+        return setup.script().stream().anyMatch(step -> step.command().readsOnly())
+                || setup.clients().stream()
+                        .filter(client -> client.workload() != null)
+                        .filter(client -> !client.settings().levels().reads().equals(ConsistencyLevel.EVENTUAL))
+                        .map(Setup.ClientPlan::workloadSettings)
+                        .anyMatch(workload -> !workload.has("reads") || workload.share("reads") > 0);
     }
 
     private boolean isVaried(String path) {

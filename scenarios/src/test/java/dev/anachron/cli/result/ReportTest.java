@@ -64,7 +64,8 @@ class ReportTest {
         assertThat(charts(result))
                 .containsOnly(
                         "charts/contact-sheet.png",
-                        "roaming/charts/latency.png",
+                        "charts/latency-by-variant.png", "charts/staleness-by-variant.png",
+"roaming/charts/latency.png",
                         "roaming/charts/staleness.png",
                         "sticky/charts/latency.png",
                         "sticky/charts/staleness.png",
@@ -84,7 +85,8 @@ class ReportTest {
         assertThat(charts(result))
                 .containsOnly(
                         "charts/contact-sheet.png",
-                        "roaming/charts/latency.png",
+                        "charts/latency-by-variant.png",
+"roaming/charts/latency.png",
                         "sticky/charts/latency.png",
                         "sticky/charts/notes.txt",
                         "version-token/charts/latency.png");

@@ -153,7 +153,7 @@ class LatencyAndStalenessTest {
         assertThat(reads(judged).skipped()).isEqualTo(390);
         assertThat(new LatencyDistributionChart().draw(judged).text())
                 .startsWith("title: 1.6% of reads timed out, or 36% counting those never sent\n")
-                .contains("steps \"with reads never sent\" read dashed\n");
+                .contains("steps \"reads if clients had kept sending\" read dashed\n");
     }
 
     @Test

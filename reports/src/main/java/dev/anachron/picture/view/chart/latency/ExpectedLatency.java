@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.check.measure.Percentile;
 import dev.anachron.base.Counts;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
@@ -49,11 +50,20 @@ record ExpectedLatency(String name, OperationLatency measure) {
         return OperationLatency.named(name).map(one -> new ExpectedLatency(name, one));
     }
 
+    /** Whether it is about the slowest operations. */
+    boolean isTail() {
+        Percentile percentile = measure.percentile();
+        return percentile != null && percentile.perMille() > Percentile.P50.perMille();
+    }
+
     /** The operations of the run that it is about. */
     Stream<RequestAccount> kinds(Judged judged) {
         return RequestAccount.of(judged.dossier()).stream()
-                .filter(one -> one.kind() != OperationKind.LOCK
-                        && (one.kind() == OperationKind.READ) == measure.reads());
+                .filter(one -> covers(one.kind()));
+    }
+
+    boolean covers(OperationKind kind) {
+        return kind != OperationKind.LOCK && (kind == OperationKind.READ) == measure.reads();
     }
 
     /** {@code The write p99 is 94.7 ms}. */

@@ -73,7 +73,7 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
                 kind.noun(), role, true, false, PercentileLines.steps(sent, LAST_PERCENTILE)));
         if (one.omissionMatters()) {
             series.add(new Series.Line(
-                    "with " + kind.plural() + " never sent",
+                    kind.plural() + " if clients had kept sending",
                     role,
                     true,
                     true,

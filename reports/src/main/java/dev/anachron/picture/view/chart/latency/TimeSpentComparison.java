@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.base.Digits;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
@@ -34,7 +35,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The critical paths of typical operations and of the slowest hundredth, in each variant. */
+/** The critical paths of typical operations in each variant, or of the slowest hundredth if the scenario is about those. */
 public final class TimeSpentComparison extends AbstractChart implements Comparison {
     private static final int MOST_ROWS = 16;
 
@@ -42,14 +43,12 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
     private static final class Row {
         final String variant;
         final OperationKind kind;
-        final boolean typical;
         final String omitted;
         final Map<Kind, Double> parts = new EnumMap<>(Kind.class);
 
-        Row(String variant, OperationKind kind, boolean typical, String omitted) {
+        Row(String variant, OperationKind kind, String omitted) {
             this.variant = variant;
             this.kind = kind;
-            this.typical = typical;
             this.omitted = omitted;
         }
 
@@ -67,29 +66,39 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 "where-the-time-went",
                 "Where the time went",
                 "Each bar divides the mean latency of answered operations along their critical paths. Typical"
-                        + " operations are the tenth around the median. Operations without an answer have no path.");
+                        + " operations are the tenth around the median. Operations without an answer count as the slowest, and have no path.");
     }
 
     @Override
     public Optional<Figure> draw(Report report) {
+        Optional<ExpectedLatency> subject = ExpectedLatency.of(report);
+        // If no typical operation got an answer, the slowest answers come nearest to one.
+        return subject.filter(ExpectedLatency::isTail).isPresent()
+                ? draw(report, subject, true)
+                : draw(report, subject, false).or(() -> draw(report, subject, true));
+    }
+
+    private Optional<Figure> draw(Report report, Optional<ExpectedLatency> subject, boolean tail) {
         List<Row> rows = new ArrayList<>();
         int variants = 0;
         for (Judged judged : report.variants()) {
-            if (rows.size() + 2 * RequestAccount.of(judged.dossier()).size() > MOST_ROWS) {
+            if (rows.size() + RequestAccount.of(judged.dossier()).size() > MOST_ROWS) {
                 break;
             }
-            rows.addAll(rows(judged));
+            rows.addAll(rows(judged, tail));
             variants++;
         }
-        if (rows.isEmpty()) {
+        double longest = rows.stream().mapToDouble(Row::total).max().orElse(0);
+        if (longest == 0) {
             return Optional.empty();
         }
-        rows.sort(Comparator.comparing((Row row) -> row.kind).thenComparing(row -> !row.typical));
+        rows.sort(Comparator.comparing((Row row) -> row.kind));
+        Unit unit = Unit.suiting(Math.round(longest));
         List<Series> series = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             List<Series.Span> spans = IntStream.range(0, rows.size())
                     .filter(i -> rows.get(i).nanos(kind) > 0)
-                    .mapToObj(i -> span(i, rows, kind))
+                    .mapToObj(i -> span(i, rows, kind, longest))
                     .toList();
             series.addAll(Series.withMarks(
                     new Series.Spans(words(kind), role(kind), Series.Height.FULL, spans)));
@@ -99,14 +108,12 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 Role.MARK,
                 IntStream.range(0, rows.size())
                         .filter(i -> !rows.get(i).omitted.isEmpty())
-                        .mapToObj(i -> new Series.Label(
-                                i,
-                                Durations.text(Math.round(rows.get(i).total()))
-                                        + rows.get(i).omitted))
+                        .mapToObj(i -> new Series.Label(i, rows.get(i).omitted))
                         .toList()));
         List<String> names = rows.stream()
-                .map(row -> (row.typical ? "typical " : "slowest 1% of ")
-                        + row.kind.plural() + ", " + Durations.text(Math.round(row.total()))
+                .map(row -> (!tail ? "typical " : row.omitted.isEmpty() ? "slowest " : "slowest answered ")
+                        + row.kind.plural() + ", "
+                        + (row.total() == 0 ? "no result" : Durations.text(Math.round(row.total())))
                         + (report.variants().size() > 1
                                 ? ": " + TextWidth.brief(row.variant, 32)
                                 : ""))
@@ -117,65 +124,52 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                                 + (variants < report.variants().size()
                                         ? ", for the first " + variants + " variants"
                                         : ""),
-                        finding(rows),
+                        finding(rows, asked(rows, subject), tail),
                         List.of(),
                         ""),
-                new Axis.Numbers(
-                        variants > 1
-                                ? "share of the slowest variant's latency"
-                                : "share of the latency",
-                        "%",
-                        Scale.LINEAR,
-                        0,
-                        100),
+                new Axis.Numbers("latency", unit.text(), Scale.LINEAR, 0, unit.of(Math.round(longest))),
                 new Axis.Lanes("", names),
                 series));
     }
 
-    private static Series.Span span(int lane, List<Row> rows, Kind kind) {
+    private static Series.Span span(int lane, List<Row> rows, Kind kind, double longest) {
         Row row = rows.get(lane);
-        double longest = rows.stream()
-                .filter(other -> other.kind == row.kind && other.typical == row.typical)
-                .mapToDouble(Row::total)
-                .max()
-                .orElseThrow();
-        double from = 100
-                * Stream.of(Kind.values())
-                        .takeWhile(one -> one != kind)
-                        .mapToDouble(row::nanos)
-                        .reduce(0, Double::sum)
-                / longest;
-        double share = 100 * row.nanos(kind) / longest;
+        Unit unit = Unit.suiting(Math.round(longest));
+        double from = Stream.of(Kind.values())
+                .takeWhile(one -> one != kind)
+                .mapToDouble(row::nanos)
+                .reduce(0, Double::sum);
         return new Series.Span(
                 lane,
-                from,
-                Math.min(100, from + share),
-                share < 14 || rows.size() > MOST_ROWS / 2
+                unit.of(Math.round(from)),
+                unit.of(Math.round(from + row.nanos(kind))),
+                row.nanos(kind) < 0.14 * longest || rows.size() > MOST_ROWS / 2
                         ? ""
                         : Durations.text(Math.round(row.nanos(kind))));
     }
 
-    private static List<Row> rows(Judged judged) {
+    /** The operations of a bar. The median is that of all sent ones, as in the latency chart, so it may have no answer. */
+    private static List<Operation> operations(RequestAccount account, boolean tail) {
+        List<Operation> sorted = account.answered().stream()
+                .sorted(Comparator.comparingLong(Operation::latencyNanos))
+                .toList();
+        int count = sorted.size();
+        if (tail) {
+            return sorted.subList(count - (count + 99) / 100, count);
+        }
+        int median = (count + account.unanswered().size() + account.refused().size()) / 2;
+        int reach = Math.min(median / 10, count - 1 - median);
+        return reach < 0 ? List.of() : sorted.subList(median - reach, median + reach + 1);
+    }
+
+    private static List<Row> rows(Judged judged, boolean tail) {
         Map<Row, List<Operation>> groups = new LinkedHashMap<>();
         for (RequestAccount account : RequestAccount.of(judged.dossier())) {
-            List<Operation> sorted = account.answered().stream()
-                    .sorted(Comparator.comparingLong(Operation::latencyNanos))
-                    .toList();
-            int count = sorted.size();
-            String omitted = account.unanswered().isEmpty()
+            long lost = account.sent().count() - account.answered().size();
+            String omitted = lost == 0
                     ? ""
-                    : "; " + Digits.grouped(account.unanswered().size()) + " more "
-                            + account.fate();
-            if (count > 0) {
-                groups.put(
-                        new Row(judged.variant().name(), account.kind(), true, omitted),
-                        sorted.subList(count / 2 - count / 20, count / 2 + count / 20 + 1));
-            }
-            if (count >= RequestAccount.FEWEST) {
-                groups.put(
-                        new Row(judged.variant().name(), account.kind(), false, omitted),
-                        sorted.subList(count - (count + 99) / 100, count));
-            }
+                    : Digits.grouped(lost) + " of " + Digits.grouped(account.sent().count()) + " " + account.fate();
+            groups.put(new Row(judged.variant().name(), account.kind(), omitted), operations(account, tail));
         }
         Map<Integer, Long> invokedNanos = new TreeMap<>();
         Map<Integer, Row> rowOf = new TreeMap<>();
@@ -192,21 +186,26 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                                     / groups.getOrDefault(row, List.of()).size(),
                             Double::sum));
                 });
-        return groups.keySet().stream().filter(row -> row.total() > 0).toList();
+        return groups.keySet().stream().filter(row -> row.total() > 0 || groups.getOrDefault(row, List.of()).isEmpty()).toList();
+    }
+
+    /** The bars of the kind that the scenario is about; all bars if there are none. */
+    private static List<Row> asked(List<Row> rows, Optional<ExpectedLatency> subject) {
+        List<Row> bars = rows.stream().filter(row -> row.total() > 0).toList();
+        List<Row> asked = bars.stream()
+                .filter(row -> subject.filter(one -> one.covers(row.kind)).isPresent())
+                .toList();
+        return asked.isEmpty() ? bars : asked;
     }
 
     /** The part in which two variants differ most; or, if they are alike, the longest part of the slowest kind. */
-    private static String finding(List<Row> rows) {
-        List<Row> typical = rows.stream().filter(row -> row.typical).toList();
-        if (typical.isEmpty()) {
-            return "Typical operations take no time";
-        }
-        UnaryOperator<Row> fastest = row -> typical.stream()
+    private static String finding(List<Row> rows, List<Row> asked, boolean tail) {
+        UnaryOperator<Row> fastest = row -> asked.stream()
                 .filter(other -> other.kind == row.kind)
                 .min(Comparator.comparingDouble(Row::total))
                 .orElseThrow();
         Row slow = Collections.max(
-                typical,
+                asked,
                 Comparator.comparingDouble(
                                 (Row row) -> row.total() - fastest.apply(row).total())
                         .thenComparingDouble(Row::total));
@@ -214,13 +213,17 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
         boolean differ = slow.total() > LatencyComparison.DIFFERENT * fast.total();
         ToDoubleFunction<Kind> more = kind -> slow.nanos(kind) - (differ ? fast.nanos(kind) : 0);
         Kind most = Collections.max(List.of(Kind.values()), Comparator.comparingDouble(more));
-        return "A typical " + (slow.omitted.isEmpty() && fast.omitted.isEmpty() ? "" : "answered ")
-                + slow.kind.noun() + " spends "
+        String answered = slow.omitted.isEmpty() && fast.omitted.isEmpty() ? "" : "answered ";
+        boolean everywhere = rows.stream().allMatch(row -> row.kind != slow.kind || row.total() > 0);
+        return (tail
+                        ? "The slowest 1% of " + answered + slow.kind.plural() + " spend "
+                        : "A typical " + slow.kind.noun() + " spends ")
                 + Durations.text(Math.round(more.applyAsDouble(most)))
                 + (differ
                         ? " more on " + words(most) + " in " + slow.variant + " than in "
                                 + fast.variant
-                        : " of " + Durations.text(Math.round(slow.total())) + " on " + words(most));
+                        : " of " + Durations.text(Math.round(slow.total())) + " on " + words(most)
+ + (everywhere ? "" : " in " + slow.variant));
     }
 
     private static String words(Kind kind) {
