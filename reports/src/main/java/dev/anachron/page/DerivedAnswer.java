@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Claims;
+import java.util.ArrayList;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Measure;
@@ -22,8 +26,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The answer without an author: what happened in one variant, the decisive steps of its story, and a sentence on the others. */
+/** The answer without an author: the reason in one variant, its result, and that of the others. */
 final class DerivedAnswer {
+    private static final int SENTENCES_AT_MOST = 3;
+
 
     private final Report report;
     private final Subject subject;
@@ -88,9 +94,7 @@ final class DerivedAnswer {
     /** A question about a cost is not answered by a violation that its author did not ask about. */
     private Optional<Finding> finding() {
         boolean cost = Findings.measured(main, asked).isPresent() && !Phrases.counts(asked);
-        return Focus.of(main, subject, mark)
-                .map(Focus::finding)
-                .filter(one -> !cost || one.checker().equals(asked) || Focus.isAboutMain(main))
+        return ReportSummary.askedNumber(main, report.scenario()).or(() -> Focus.of(main, subject, mark).map(Focus::finding).filter(one -> !cost || one.checker().equals(asked) || (Focus.isAboutMain(main) && (report.scenario().told().about().isEmpty() || main.findings().contains(one)))))
                 .or(() -> cost || mark.wrong() ? main.explainedNumber(asked) : Optional.empty());
     }
 
@@ -99,13 +103,12 @@ final class DerivedAnswer {
         Narrator narrator = new Narrator(main.dossier());
         boolean direct = finding.checker().equals(asked)
                 || finding.checker().equals(Phrases.promiseOf(asked));
+        AnswerReasons why = new AnswerReasons(main, new Claims(story), narrator);
+        List<String> reasons = why.sentences();
         Optional<String> outcome = narrator.outcome(story);
         String what = outcome.orElseGet(
                 () -> ResultSentences.clause(main, direct ? asked : finding.checker()) + ".");
-        String reasons = narrator.reasons(story);
-        String why = report.variants().size() > 1 && !reasons.isEmpty()
-                ? reasons
-                : (reasons + " " + new RerunSentences(main, finding).ofRemedy()).strip();
+        
         boolean answered = direct
                 ? outcome.isEmpty() || !addsNumber()
                 : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
@@ -116,7 +119,56 @@ final class DerivedAnswer {
                 && report.variants().size() > 1
                 && !others.isOneNumber();
         boolean reserved = ResultSentences.reservation(main, subject, mark).isPresent();
-        return sentences(what, why, others.clauses(!brief && (!answered || reserved)));
+        boolean withNumber = !brief && (!answered || reserved);
+        String numbers = others.clauses(withNumber);
+        long toldNanos = new Claims(story).last(OutageClaim.Outage.class).map(one -> one.atNanos() - one.fromNanos()).orElse(0L);
+        String outage = withNumber && mark.good() ? "" : outageBeyond(toldNanos);
+        // The number replaces its example, unless that is the outage which the reason explains.
+        boolean replaced = direct && withNumber && !reasons.isEmpty() && (!outage.isEmpty() || (toldNanos == 0 ? reasons.size() > 1 || !mark.wrong() : VariantHeadline.outageNanos(main) == 0));
+        List<Part> results = new ArrayList<>();
+        if (!replaced) {
+            results.add(new Part(outage.isEmpty() ? what : joined(what, outage), mark.wrong() ? "wrong" : ""));
+        }
+        if (replaced && !outage.isEmpty()) {
+            results.add(new Part(outage, ""));
+        }
+        if (!numbers.isEmpty()) {
+            results.add(new Part(Texts.sentence(numbers), replaced && mark.wrong() ? "wrong" : "second"));
+        }
+        return withReasons(finding, reasons, why.isFailover(), results);
+    }
+
+    /** The decisive fault gets a sentence if there is room, and otherwise a few words before the reason. */
+    private List<Part> withReasons(Finding finding, List<String> reasons, boolean faultNamed, List<Part> results) {
+        List<String> first = new ArrayList<>(reasons);
+        RerunSentences reruns = new RerunSentences(main, finding);
+        boolean room = report.variants().size() == 1 && first.size() + results.size() < SENTENCES_AT_MOST;
+        while (first.size() + results.size() > SENTENCES_AT_MOST) {
+            first.add(0, joined(first.remove(0), first.remove(0)));
+        }
+        if (!room && !faultNamed && !first.isEmpty()) {
+            ShortAnswer.reasons(main.claims(finding)).stream()
+                    .findFirst()
+                    .flatMap(step -> reruns.decisiveBefore(step.atNanos()))
+                    .ifPresent(fault -> first.set(0, "After " + fault + ", " + continuing(first.get(0))));
+        }
+        List<Part> all = new ArrayList<>();
+        first.forEach(one -> all.add(new Part(one, "")));
+        all.addAll(results);
+        all.add(new Part(room ? reruns.ofRemedy() : "", "second"));
+        return sentences(all);
+    }
+
+    /** The sentence about a long outage; empty if there is none, or one as long is told. */
+    private String outageBeyond(long toldNanos) {
+        long nanos = VariantHeadline.outageNanos(main);
+        return nanos > toldNanos && !List.of(Subject.OUTAGE, Subject.OUTCOME).contains(asked)
+                ? "a client got no answer in time for " + main.measured(Subject.OUTAGE).result().marked(Texts.span(nanos)) + "."
+                : "";
+    }
+
+    private String joined(String sentence, String next) {
+        return sentence.substring(0, sentence.length() - 1) + "; " + continuing(next);
     }
 
     /** Whether the subject's number says more than the story of one case. */
@@ -135,8 +187,7 @@ final class DerivedAnswer {
                 report.variants().size() == 1 && mark.good() ? price() : Optional.empty();
         if (price.isEmpty() && ResultSentences.reservation(main, subject, mark).isPresent()) {
             return sentences(
-                    ResultSentences.qualified(main, subject, mark) + ".",
-                    "",
+                    ResultSentences.qualified(main, subject, mark) + ".", mark.good() ? "" : outageBeyond(0),
                     others.clauses(false));
         }
         List<String> faults = main.run().faults().stream()
@@ -148,8 +199,7 @@ final class DerivedAnswer {
                 ResultSentences.clause(main, asked)
                         + (faults.isEmpty() ? "" : ", despite " + few(faults)) + ".",
                 price.orElseGet(() -> mark.good()
-                        ? new Narrator(main.dossier()).paragraph(QuorumSets.overlap(main.dossier()))
-                        : ""),
+                        ? new Narrator(main.dossier()).paragraph(QuorumSets.overlap(main.dossier())) : outageBeyond(0)),
                 others.clauses(false));
     }
 
@@ -162,9 +212,15 @@ final class DerivedAnswer {
                         : Optional.empty())
                 .map(main::claims)
                 .or(() -> Optional.of(TransactionStories.ofScript(main.dossier())))
-                .flatMap(story -> narrator.outcome(story)
-                        .map(what ->
-                                ("On the way, " + what + " " + narrator.reasons(story)).strip()));
+                .flatMap(story -> narrator.outcome(story).map(what -> ("On the way, " + what + " " + reasonOfPrice(story, narrator)).strip()));
+    }
+
+    /** A short outage is no answer to the question, so it needs no reason. */
+    private String reasonOfPrice(List<Claim> story, Narrator narrator) {
+        Claims all = new Claims(story);
+        return all.has(OutageClaim.Outage.class) && VariantHeadline.outageNanos(main) == 0
+                ? ""
+                : new AnswerReasons(main, all, narrator).sentences().stream().reduce(this::joined).orElse("");
     }
 
     private static String few(List<String> faults) {
@@ -172,24 +228,39 @@ final class DerivedAnswer {
     }
 
     private List<Part> sentences(String what, String why, String second) {
-        String where = report.variants().size() > 1
-                ? Texts.capital(others.where(List.of(main))) + ", "
-                : "";
-        return Stream.of(
-                        new Part(where, ""),
-                        new Part(
-                                where.isEmpty() ? opening(what) : what,
-                                mark.wrong() ? "wrong" : ""),
-                        new Part(why.isEmpty() ? "" : " " + why, "second"),
-                        new Part(second.isEmpty() ? "" : " " + Texts.sentence(second), "second"))
-                .filter(part -> !part.text().isEmpty())
-                .toList();
+        return sentences(List.of(
+                new Part(what, mark.wrong() ? "wrong" : ""),
+                new Part(why, "second"),
+                new Part(second.isEmpty() ? "" : Texts.sentence(second), "second")));
     }
 
-    /** A name keeps its spelling at the beginning of a sentence. */
+    private List<Part> sentences(List<Part> sentences) {
+        List<Part> parts = new ArrayList<>();
+        for (Part one : sentences) {
+            if (parts.isEmpty() && report.variants().size() > 1) {
+                parts.add(new Part(Texts.capital(others.where(List.of(main))) + ", ", ""));
+                parts.add(new Part(continuing(one.text()), one.role()));
+            } else if (!one.text().isEmpty()) {
+                parts.add(new Part((parts.isEmpty() ? "" : " ") + opening(one.text()), one.role()));
+            }
+        }
+        return parts;
+    }
+
     private String opening(String clause) {
+        return beginsWithName(clause) ? clause : Texts.capital(clause);
+    }
+
+    private String continuing(String sentence) {
+        return beginsWithName(sentence) || Character.isDigit(sentence.charAt(1))
+                ? sentence
+                : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+
+    /** A name keeps its spelling anywhere in a sentence. */
+    private boolean beginsWithName(String clause) {
         Setup setup = main.variant().setup();
-        boolean named = Stream.of(
+        return Stream.of(
                         setup.cluster().nodes().stream().map(NodeId::name),
                         setup.clients().stream()
                                 .map(client -> client.settings().id().name()),
@@ -200,6 +271,6 @@ final class DerivedAnswer {
                         && clause.length() > name.length()
                         && (name.endsWith("=")
                                 || !Character.isLetter(clause.charAt(name.length()))));
-        return named ? clause : Texts.capital(clause);
+        
     }
 }

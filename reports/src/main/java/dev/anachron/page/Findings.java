@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.report.RerunSentences;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
@@ -99,13 +100,7 @@ public final class Findings {
 
     /** The number by which variants are compared. A latency is infinite if its request got no answer. */
     static double compared(Judged judged, String measure) {
-        return ShownLatency.of(measure, judged.dossier())
-                .map(ShownLatency::value)
-                .map(one -> one.over() ? Double.POSITIVE_INFINITY : one.millis())
-                .orElseGet(() -> measured(judged, measure)
-                                .filter(one -> one.result().atLeast())
-                                .isPresent()
-                        ? Double.POSITIVE_INFINITY
-                        : number(judged, measure));
+        boolean open = measured(judged, measure).filter(one -> one.result().atLeast()).isPresent();
+        return RerunSentences.compared(measure, open ? Double.POSITIVE_INFINITY : number(judged, measure), judged.dossier());
     }
 }

@@ -180,7 +180,7 @@ final class WhyItHeld {
                                 Math.min(
                                         operation.returnedNanos(),
                                         judged.dossier().endNanos())))
-                .stretches().stream()
+                .stretches(false).stream()
                         .flatMap(longest -> longest.claims().stream())
                         .filter(RollCall.class::isInstance)
                         .limit(1)

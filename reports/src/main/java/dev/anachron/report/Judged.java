@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.explain.Claims;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
@@ -20,6 +21,8 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.story.LargestBreach;
 import dev.anachron.explain.text.Narrator;
@@ -286,9 +289,13 @@ public record Judged(
     /** Those of {@link #limits} with a story. An expected number has none if a broken promise explains the run. */
     public List<Finding> unanswered() {
         boolean told = findings.stream().anyMatch(this::explains);
-        return limits().stream()
+        // A variant that fails tells all these stories, so that of its answer must be among them.
+        Stream<Finding> asked = Stream.ofNullable(selected)
+                .filter(one -> !met() && !findings.contains(one) && one.checker().equals(variant.setup().measuring().about()))
+                .filter(one -> !variant.expects(one.checker()));
+        return Stream.concat(asked, limits().stream()
                 .filter(finding -> isAlwaysTold(finding)
-                        || ((isUnmet(finding) || !(told || isQuick(finding))) && hasStory(finding)))
+                        || ((isUnmet(finding) || !(told || isQuick(finding))) && hasStory(finding))))
                 .toList();
     }
 
@@ -394,8 +401,13 @@ public record Judged(
 
     /** The story as data. */
     public List<Claim> claims(Finding finding) {
-        return dossier.answer(STORIES)
+        List<Claim> all = dossier.answer(STORIES)
                 .computeIfAbsent(finding.verdict(), verdict -> Explanation.of(verdict, dossier));
+        // The story of an overload has all earlier faults, since any of them may have begun it.
+        RerunSentences reruns = new RerunSentences(this, finding);
+        return new Claims(all).has(Path.Queue.class)
+                ? all.stream().filter(one -> !(one instanceof Step.Fault fault && reruns.isHarmless(fault.event()))).toList()
+                : all;
     }
 
     public boolean met() {

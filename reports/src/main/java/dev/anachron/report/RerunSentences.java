@@ -1,5 +1,10 @@
 package dev.anachron.report;
 
+import dev.anachron.check.Measure;
+import java.util.Optional;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.MeasureSentences;
@@ -21,14 +26,63 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
     private static final int RESULTS_AT_MOST = 4;
     private static final int NAMES_AT_MOST = 3;
 
+    /** A smaller factor between two numbers may be chance. */
+    private static final double CLEARLY_MORE = 1.5;
+
     /** A sentence for each result, those that kept the promise first. */
     public String all() {
-        return sentences(rerun -> true, RESULTS_AT_MOST);
+        // Two long lists of faults, each told by one example, would read as a contradiction.
+        boolean many = judged.causes(finding).reruns().stream().filter(this::helps).count() > NAMES_AT_MOST + 1;
+        return sentences(rerun -> !many || helps(rerun), RESULTS_AT_MOST);
     }
 
-    /** The first sentence about a run that kept the promise; empty for none. */
+    /** The first sentence about a run that went clearly better; empty for none. */
     public String ofRemedy() {
-        return sentences(rerun -> rerun.status() == Status.VALID, 1);
+        boolean single = !faults(this::helps).isEmpty();
+        return sentences(one -> helps(one) && (!single || one.faults().size() + one.clocks().size() == 1), 1);
+    }
+
+    /** The name of the only fault without which the run went clearly better, if it had struck by this moment. */
+    public Optional<String> decisiveBefore(long atNanos) {
+        List<FaultChanged> needed = faults(this::helps);
+        return needed.stream().filter(one -> needed.size() == 1 && one.atNanos() <= atNanos).findFirst().map(this::name);
+    }
+
+    /** Whether the number is the same without this fault, and depends on another one. */
+    boolean isHarmless(FaultChanged strike) {
+        return judged.causes(finding).measure().equals(finding.checker())
+                && !faults(this::helps).isEmpty()
+                && faults(one -> one.result().value() == own()).stream().anyMatch(one -> one.fault() == strike.fault());
+    }
+
+    private List<FaultChanged> faults(Predicate<Rerun> wanted) {
+        return judged.causes(finding).reruns().stream()
+                .filter(one -> one.faults().size() == 1 && one.clocks().isEmpty() && wanted.test(one))
+                .map(one -> one.faults().get(0))
+                .toList();
+    }
+
+    private boolean helps(Rerun rerun) {
+        return rerun.status() == Status.VALID
+                || (Double.isFinite(rerun.result().value()) && !rerun.result().atLeast() && CLEARLY_MORE * harm(rerun.result().value()) < harm(own()));
+    }
+
+    private double harm(double number) {
+        String measure = judged.causes(finding).measure();
+        return measure.equals("availability") ? 1 - number
+                : Limits.measure(measure).filter(Measure::moreIsBetter).isPresent() ? 1 / number : number;
+    }
+
+    private double own() {
+        String measure = judged.causes(finding).measure();
+        return compared(measure, judged.measure(measure), judged.dossier());
+    }
+
+    /** The number by which runs are compared. A latency counts requests without an answer, and is infinite if they decide it. */
+    public static double compared(String measure, double number, Dossier run) {
+        return ShownLatency.of(measure, run)
+                .map(shown -> shown.value().over() ? Double.POSITIVE_INFINITY : shown.value().millis())
+                .orElse(number);
     }
 
     private String sentences(Predicate<Rerun> wanted, int most) {
@@ -55,7 +109,7 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                         : name(one.faults().get(0)))
                 .toList();
         if (names.isEmpty()
-                || (names.size() < same.size() && same.get(0).status() != Status.VALID)) {
+                || (names.size() < same.size() && !helps(same.get(0)))) {
             return "any fault";
         }
         return names.size() > NAMES_AT_MOST
@@ -81,18 +135,24 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
         if (rerun.status() == Status.UNKNOWN) {
             return "undecided";
         } else if (!measure.equals(finding.checker())
-                && (rerun.status() == Status.VALID || !(rerun.number() > 0))) {
+                && (rerun.status() == Status.VALID || !(rerun.result().value() > 0))) {
             return finding.checker()
                     + (rerun.status() == Status.VALID ? " holds" : " is violated, too");
         }
+        if (Waits.isLatency(measure) && Double.isInfinite(rerun.result().value())) {
+            return "requests went unanswered" + (Double.isInfinite(own()) ? ", too" : "");
+        }
         Judged.Measured own = judged.measured(measure);
-        String there = MeasureSentences.amount(measure, rerun.number(), own.unit());
-        String here = MeasureSentences.amount(measure, own.value(), own.unit());
+        String there = rerun.result().marked(MeasureSentences.amount(measure, rerun.result().value(), own.unit()));
+        String here = ShownLatency.of(measure, judged.dossier())
+                .map(MeasureSentences::amount)
+                .orElseGet(() -> own.result().marked(MeasureSentences.amount(measure, own.value(), own.unit())));
         return switch (measure) {
-                    case "stale-reads" -> Counts.of((long) rerun.number(), "stale read");
-                    case "lost-writes" -> Counts.of((long) rerun.number(), "lost write");
-                    default -> measure + " " + there;
+                    case "stale-reads" -> Counts.of((long) rerun.result().value(), "stale read")
+                            + (judged.variant().setup().measuring().hasWindow() ? " in the measuring window" : "");
+                    case "lost-writes" -> Counts.of((long) rerun.result().value(), "lost write");
+                    default -> MeasureSentences.withAmount(measure, rerun.result().value(), there);
                 }
-                + (there.equals(here) ? ", too" : " instead of " + here);
+                + (there.equals(here) ? ", too" : rerun.result().value() == 0 ? "" : " instead of " + here);
     }
 }

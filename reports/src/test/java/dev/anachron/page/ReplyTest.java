@@ -38,7 +38,7 @@ class ReplyTest {
     @Test
     void withoutAnAuthorTheStoryAnswers() {
         assertThat(SampleReport.PAGE.answer())
-                .startsWith("In ‘local’, c1 got an old answer: ")
+                .startsWith("In ‘local’, n1 still believed")
                 .contains("n1 still believed that it led term 1")
                 .endsWith(
                         "161 reads returned an old value, against none in ‘read-index’ and 161 in ‘lease-drift’.");
@@ -63,7 +63,7 @@ class ReplyTest {
                 .isEqualTo("Yes. n1 told c1 an old value 161 times.");
         assertThat(reply(with(report, 0, unmet(report.variants().get(0))), CAUSE, REMEDY)
                         .text())
-                .startsWith("Yes. In ‘local’, c1 got an old answer:");
+                .startsWith("Yes. In ‘local’, n1 still believed");
     }
 
     @Test

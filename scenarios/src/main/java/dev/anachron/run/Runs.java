@@ -89,7 +89,7 @@ public final class Runs {
         progress.judges();
         List<Simulated> runs = probed(simulated);
         List<Judged> judged =
-                Judgement.check(runs).parallelStream().map(StoryCauses::of).toList();
+                Judgement.check(runs).parallelStream().map(one -> StoryCauses.of(one, scenario)).toList();
         List<Judged> variants = judged.stream().map(further).toList();
         progress.judged();
         return compose(scenario, variants, made);

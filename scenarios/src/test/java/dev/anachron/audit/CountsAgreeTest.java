@@ -1,5 +1,6 @@
 package dev.anachron.audit;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
@@ -16,9 +17,8 @@ class CountsAgreeTest {
 
     @Test
     void aCountOutsideTheWindowSaysSo() {
-        assertThat(told("two-counts"))
-                .contains("stale reads in the whole run", "% of reads stale")
-                .doesNotContain("old answers");
+        assertThat(told("two-counts")).contains("% of reads stale").doesNotContain("old answers", "74 stale");
+        assertThat(told("two-counts", "--set", "about=stale-reads")).contains("stale reads in the whole run");
     }
 
     @ParameterizedTest
@@ -27,16 +27,12 @@ class CountsAgreeTest {
         assertThat(told(scenario))
                 .contains(
                         "no acknowledged write was lost from all replicas",
-                        "missing in the last read (still on another replica)");
+                        " in the last read (still on another replica)");
     }
 
-    private String told(String scenario) {
-        return Ran.of(
-                        "run",
-                        "src/test/resources/dev/anachron/audit/stories/" + scenario + ".yaml",
-                        "--no-report",
-                        "--out",
-                        out.toString())
+    private String told(String scenario, String... more) {
+        String file = "src/test/resources/dev/anachron/audit/stories/" + scenario + ".yaml";
+        return Ran.of(Stream.concat(Stream.of("run", file, "--no-report", "--out", out.toString()), Stream.of(more)).toArray(String[]::new))
                 .out()
                 .replaceAll("\\s+", " ");
     }

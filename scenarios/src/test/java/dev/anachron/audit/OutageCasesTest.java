@@ -33,45 +33,45 @@ class OutageCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            followers-disk-stall | because no answer had come from n2 and n3 after 999 ms (1.99 s each for writing to disk) | a majority to store | heartbeats
+            followers-disk-stall | but no answer had come from n2 and n3 yet (1.99 s each for writing to disk) | a majority to store | heartbeats
             nemesis-pb           | n1 and n3 were down | n1 and n2 crashed | n2 and n3 each
             pbft-mute-plus-crash | n4 was down | n3 broke the protocol (silence) | refused
             paxos-slow-wan       | it had promised a higher ballot | ms each on the network | No node led
             fast-clock-follower  | timed out when it had gone 179 ms without a message from the leader n1, which had sent it none | 70% too slow | lost
             session-read-waits   | the AppendEntries to n3 was lost | I am behind | down
             hung-disk-story      | The heartbeats of n1 went on | 59.97 s for writing to disk | majority
-            two-of-five          | the votes of a majority, because n1, n2 and n3 were down; n5 answered | for 3.16 s | RequestVote
+            two-of-five          | the votes of a majority, but n1, n2 and n3 were down; n5 answered | for 3.16 s | RequestVote
             slow-tail            | ms on the network between n1 and n3 | waited for all 3 of the replicas | no answer
             primary-stall        | in the queue for the disk of n1 | without failover | of its backups
-            zab-slow-disk        | looking for a leader | 300 ms for writing to disk | because no answer had come from n1 after less
+            zab-slow-disk        | looking for a leader | 300 ms for writing to disk | but no answer had come from n1 after less
             frozen-followers     | after a time-out of 2.11 s | The clocks of n2 and n3 stopped | majority
-            endless-stall        | got the AppendEntries, but sent nothing back | none in time later | end of the run
-            minority             | because the AppendEntries to n2 and n3 was lost in the partition | n3 became leader | votes
-            impatient            | no answer had come from n1 after 200 ms (302 ms on the network) | gave up | because
-            lost-request         | the request to n1 was lost | took 1.5 s | because
-            backup-jam           | because no answer had come from n3 | all of its backups | n2 was paused
+            endless-stall        | got the AppendEntries, but sent nothing back | until the run ended | end of the run
+            minority             | but the AppendEntries to n2 and n3 was lost in the partition | n3 became leader | votes
+            impatient            | no answer had come from n1 and n2 yet (302 ms each on the network) | gave up | waited for [^;.]*, but
+            lost-request         | the request to n1 was lost | took 1.5 s | waited for [^;.]*, but
+            backup-jam           | but no answer had come from n3 | all of its backups | n2 was paused
             nobody-stands        | without failover | No node led | election
             overload             | in the queue of n1 | 307 were outdated | disk
-            slow-leader          | ms for the disk of n1 | took 85 ms | because
+            slow-leader          | ms for the disk of n1 | took 85 ms | waited for [^;.]*, but
             storage-cut-off      | the Register to n2 was lost in the partition | the storage to confirm | request to n1
             full-disk            | c1 asked n2: n2 was down | n2 crashed. | waited
-            late-request         | n4 was down | because n3 got the PrePrepare, but sent nothing back | In the next
+            late-request         | n4 was down | but n3 got the PrePrepare, but sent nothing back | In the next
             all-accepted-lost    | the answers of n2 and n3 were lost | a majority of the acceptors | No node led
             long-sync-limit      | after a time-out of 2 s | n3 was paused | on the network
-            votes-lost           | because the answers of n1 and n3 were lost | VoteReply | was down
-            cache-layer-down     | (its own had expired); n2 was down | n2 started again | because
+            votes-lost           | but the answers of n1 and n3 were lost | VoteReply | was down
+            cache-layer-down     | (its own had expired); n2 was down | n2 started again | waited for [^;.]*, but
             only-watcher         | which only the watcher n3 could promote | n1 and n3 were down | election
-            rolling-crashes      | because n2 and n3 were down | its own log was more up to date | got the VoteReply
-            far-replica          | 140 ms on the network between n1 and n3 | all 3 of the replicas | because
-            even-split           | because n1 was down, and the Notification to n4 and n5 was lost | No node led | heartbeats
+            rolling-crashes      | but n2 and n3 were down | its own log was more up to date | got the VoteReply
+            far-replica          | 140 ms on the network between n1 and n3 | all 3 of the replicas | waited for [^;.]*, but
+            even-split           | but n1 was down, and the Notification to n4 and n5 was lost | No node led | heartbeats
             crash-after-slow-start | I know no leader | No node led for 665 ms | crashed
-            three-sides          | because the AppendEntries to n3, n4 and n5 was lost in the partition | n1 answered | down
-            lost-timestamps      | the GetTime to n1 was lost | waiting 500 ms | because
+            three-sides          | but the AppendEntries to n3, n4 and n5 was lost in the partition | n1 answered | down
+            lost-timestamps      | the GetTime to n1 was lost | waiting 500 ms | waited for [^;.]*, but
             late-wait            | n1, n2 and n4 were paused | n3 waited for the primary | down
-            paused-choice        | n1 was paused | which it took for the leader | because
+            paused-choice        | n1 was paused | which it took for the leader | waited for [^;.]*, but
             long-lease           | whose lease had not run out | got no answer for 2.3 s | waited
             long-commit-wait     | commit wait | gave up | no answer had come
-            rotten-disks         | because n1 and n2 were down | n1 and n2 could not start | paused
+            rotten-disks         | but n1 and n2 were down | n1 and n2 could not start | paused
             """)
     void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid)
             throws Exception {
@@ -96,7 +96,7 @@ class OutageCasesTest {
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n")))
                 .contains(said)
-                .doesNotContain(unsaid);
+                .doesNotContainPattern(unsaid);
         assertThat(StoryDiagram.of(judged, story).orElseThrow().wide().omitted())
                 .isEmpty();
     }

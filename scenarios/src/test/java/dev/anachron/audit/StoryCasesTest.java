@@ -42,8 +42,8 @@ class StoryCasesTest {
         outage-sleeping-voter   |   | n3 refused n2 12 times & its own log was more up to date          | had no majority
         story-no-clock          |   | The wall clock of q jumped back by 200 ms. & Without the clock fault  | not known
         story-no-invalidate     |   | One Invalidate message from origin to near was lost in the partition.      | not known
-        names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 (c1)
-        paused-nodes-hear       |   | because n2 and n3 were paused & Without the pause              | hearing
+        names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 .c1.
+        paused-nodes-hear       |   | but n2 and n3 were paused & Without the pause              | hearing
         nemesis-raft            | 9 | n1 and n3 were paused & Without the pause              | hearing
         nemesis-raft            | 7 | no answer had come & Without the jam             | did not stand
         paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led for 3
@@ -59,47 +59,47 @@ class StoryCasesTest {
         short-outage            |   | So c1's write x=2001 took 215 ms & No node led                                | not known
         late-writer             |   | So c1's write arrived after c2 had been given the lock.                                        | both wrote
             patient-deadlock        |   | So there was a deadlock & before a client gave up | n1 waited
-        acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
+        acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not[.]
         paxos-without-leader    |   | for a majority of the acceptors to choose the command          | No node led
         impatient-client        |   | (40 ms on the network)                    | did not answer
             altered-answer          |   | by an altered message & Without the corruption                        | n1 answered
-            hidden-crash            |   | because n2 was down, and n3 was paused | , but n3 was paused
-            retry-voids-no-answer   |   | because n2 was down; n3 answered | n2 was down, and n3 was paused
-            lost-while-down         |   | because n1 was down, and the answer of n3 was lost | Accept to n1 was lost
+            hidden-crash            |   | but n2 was down, and n3 was paused | , but n3 was paused
+            retry-voids-no-answer   |   | but n2 was down; n3 answered | n2 was down, and n3 was paused
+            lost-while-down         |   | but n1 was down, and the answer of n3 was lost | Accept to n1 was lost
             first-missed-write      |   | acknowledged 2.26 s before & it kept the value that it had first | acknowledged 56 ms before
-            leader-out-of-sight     |   | since it saw only n1 | either. n4 stood
+            leader-out-of-sight     |   | since it saw only n1 | ended. n4 stood
             later-versions-lost     |   | 5 Push messages from n1 to n2 were lost | One Push message from n1 to n2 was lost
             ordered-already         |   | n2 waited for 3 of the 4 replicas to commit | to order
-            another-timed-out       |   | n1 timed out when it had gone 200 ms | because
-            deposed-in-an-outage    |   | n3 stopped leading on n4's AppendReply | because
+            another-timed-out       |   | n1 timed out when it had gone 200 ms | waited for [^;.]*, but
+            deposed-in-an-outage    |   | n3 stopped leading on n4's AppendReply | waited for [^;.]*, but
             costliest-deadlock      |   | No node saw the whole cycle | found a deadlock
             leader-no-more          |   | n1 was down | without a message
             two-short-lock-waits    |   | n2 was down | was blocked for 1.21 s
             restart-is-no-election  |   | 2 elections within 1.28 s | within 1.77 s
             winner-that-was-read    |   | write x=402 ranked above | x=502 ranked above c1's write x=601
             paused-before-its-crash |   | uma asked n1: n1 was paused | 1.242 s uma asked n1: n1 was down
-            later-round-is-no-refusal | | n2 was down | because n1 refused
+            later-round-is-no-refusal | | n2 was down | but n1 refused
             answer-that-was-taken   |   | 2.156 s n2 answered | 2.256 s n2 answered
             lost-put-not-told       |   | Put message from proxy to n3 was lost | Get message
             without-any-fault       |   | 1 stale read instead of 2 | without any fault
             redis-split             |   | n1 removed entry 45@1 & Its own additions alone come to | overwritten
-            rejoin                  |   | n1 stopped leading on n3's AppendReply, and became follower in term 9 | because
+            rejoin                  |   | n1 stopped leading on n3's AppendReply, and became follower in term 9 | waited for [^;.]*, but
             duel                    |   | n1 and n5 began a new ballot 271 times & higher ballot | No node led
-            heartbeat-chooses-nothing | | the Accept to n1 and n3 was lost | because the Heartbeat
+            heartbeat-chooses-nothing | | the Accept to n1 and n3 was lost | but the Heartbeat
             paused-time-out         |   | paused | time-out of 741 ms
-            carried-over-wait       |   | and n5 after 125 ms | choose the command; n2
+            carried-over-wait       |   | and n5 yet (132 ms each | choose the command; n2
             own-lock-again          |   | arrived after c2 had been given the lock | while c2 held
             ballot-begun-before     |   | ballot | new ballot 3 times
             pre-votes-begin-no-term |   | pre-votes of a majority | began a new term 6
             read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
             overlap-holds           |   | the read quorum (n1 and n3) overlapped in n1 | did not overlap
             riak-siblings           |   | without having read ann's write | neither
-            slow-traitor            |   | with a time-out of at least 200 ms & 151 ms on the network | because
+            slow-traitor            |   | with a time-out of at least 200 ms & 151 ms on the network | waited for [^;.]*, but
             three-generals          |   | s brutus had got | not known
             kept-but-missing        |   | although additions of 21 in all & r3 read likes = 20 from n3 & no acknowledged write was lost from all replicas & (still on another replica) | missing in the end
             repaired-and-read       |   | when they should have agreed | nothing repaired
             no-further-request      |   | 1 ms on the network between c and n1 | no further request
-            far-leader              |   | 20 ms on the network between c and n4, 20 ms on the network between n1 and n4 | because
+            far-leader              |   | 20 ms on the network between c and n4, 20 ms on the network between n1 and n4 | waited for [^;.]*, but
             routine-commit          |   | I know no leader | to store the entry
             unread-wall-clock       |   | the lease of c1 had expired | By then the clock
             unasked-pause           |   | for writing to disk | n3 was paused
@@ -107,10 +107,7 @@ class StoryCasesTest {
             short-wait              |   | At 0.649 s, n2 waited | ms. n2 waited
             successor-only-read     |   | c1's write arrived after c2 | both wrote
             replaced-before-crash   |   | n2 replaced c2's add likes=1 | its disk
-            paused-primary          |   | n2 and n3 were paused | because
-            crash-in-stretches      |   | a asked n1: n1 was down | on the network
-            wait-after-answer       |   | the Propose to n2 was lost | the Forward to n3
-            harmless-heartbeat      |   | the request to n2 was lost | n2 sent messages
+            paused-primary          |   | n2 and n3 were paused | waited for [^;.]*, but
             paused-afterwards       |   | on the network | were paused
             needless-message        |   | the greater timestamp wins | from n2 to n3 was still on its way
             unasked-node            |   | c1 asked n1: n1 was down | n2 was paused
@@ -135,7 +132,19 @@ class StoryCasesTest {
 
         assertThat((ran.out() + ran.err()).replaceAll("\\s+", " "))
                 .contains(said.replaceAll(" +", " ").split(" & "))
-                .doesNotContain(unsaid);
+                .doesNotContainPattern(unsaid);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            crash-in-stretches      | a asked n1: n1 was down | on the network
+            wait-after-answer       | the Propose to n2 was lost | the Forward to n3
+            harmless-heartbeat      | the request to n2 was lost | n2 sent messages
+            """)
+    void aMinorStepStaysOutOfTheAnswer(String scenario, String said, String unsaid) {
+        String all = ran("run", scenario, "--no-report").out().strip();
+        assertThat(all.replaceAll("\\s+", " ")).contains(said);
+        assertThat(all.substring(all.lastIndexOf("\n\n")).replaceAll("\\s+", " ")).doesNotContain(unsaid);
     }
 
     @Test
@@ -272,7 +281,7 @@ class StoryCasesTest {
                 .scenario();
         Report report = Runs.report(
                 scenario, Simulation::run, Progress.NONE, judged -> judged, new Runs.Maker("", ""));
-        assertThat(new ReportSummary(report).answer().text()).contains("x=5702 was lost");
+        assertThat(new ReportSummary(report).answer().text()).contains("without write x=5702");
         assertThat(Decisive.of(report.variants().get(0)).stream().map(Decisive::text))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("x=5702"),

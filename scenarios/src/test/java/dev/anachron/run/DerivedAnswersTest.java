@@ -34,11 +34,11 @@ class DerivedAnswersTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             deadlock    |                                | There was a deadlock: T1 waited for T2's lock on b, and .*
             deadlock    | expect={}                      | There was a deadlock: T1 waited for T2's lock on b, and .*
-            geo-ryw     |                                | mia .*Replicate .*au.*400 ms.*
+            geo-ryw     |                                | .*Replicate .*au.*400 ms.* mia got .*
             skewed-lww  |                                | With n1's clock 500 ms ahead, .*by its clock.* With exact clocks, no read .*
             slow-tail   |                                | With R=1 and W=3, .*network between n1 and n3.*94.7 ms .clients skipped 57 of 153 writes., against 18.7 ms with R=2 and W=2.
-            two-of-five |                                | .*no answer for 3.16.*majority, because n1, n2 and n3 were down.*
-            two-of-five | expect={}                      | .*no answer for 3.16.*majority, because n1, n2 and n3 were down.*
+            two-of-five |                                | .*majority, but n1, n2 and n3 were down.*no answer for 3.16.*
+            two-of-five | expect={}                      | .*majority, but n1, n2 and n3 were down.*no answer for 3.16.*
             two-of-five | expect={ linearizable: holds } | The store answered like a single copy, despite .*no answer for 3.16.*
             """)
     void theAnswerNamesTheCauseInFewSentences(String name, @Nullable String set, String pattern)
@@ -48,7 +48,7 @@ class DerivedAnswersTest {
                 .text();
 
         assertThat(answer).matches(pattern);
-        assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(5);
+        assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(3);
     }
 
     @ParameterizedTest(name = "{0}")

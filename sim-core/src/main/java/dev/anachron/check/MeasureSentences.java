@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.measure.Percentile;
@@ -17,6 +18,15 @@ public final class MeasureSentences {
         return ShownLatency.of(measure, run)
                         .map(MeasureSentences::latency)
                         .orElseGet(() -> marked(measure, value, unit, run))
+                + SelectedMeasure.suffix(measure);
+    }
+
+    /** The same for a run that is not kept, given the value in words. */
+    public static String withAmount(String measure, double value, String amount) {
+        String whole = SelectedMeasure.wholeOf(measure);
+        return OperationLatency.named(measure)
+                        .map(one -> took(one.reads() ? "read" : "write", one.percentile() == null ? "mean" : one.percentile().text(), amount))
+                        .orElseGet(() -> clause(whole, value, amount))
                 + SelectedMeasure.suffix(measure);
     }
 
@@ -146,7 +156,7 @@ public final class MeasureSentences {
                     case "longest-queue" ->
                         "the longest queue at a node had " + Counts.of(count, "request");
                     case "lost-additions" ->
-                        some(count, "acknowledged addition") + was + "missing in the last read";
+                        count == 0 ? "no acknowledged addition was missing in the last read" : "the counter was " + count + " too low in the last read";
                     case "lost-items" ->
                         some(count, "acknowledged item") + was + "missing in the last read";
                     case "lost-updates" -> some(count, "update") + " under a lock" + was + "lost";

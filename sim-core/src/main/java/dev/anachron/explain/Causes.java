@@ -1,7 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.check.Measurement;
 import dev.anachron.base.NodeId;
-import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
 import java.util.List;
@@ -17,5 +18,5 @@ public record Causes(String measure, List<Rerun> reruns) {
 
     /** A run without these faults, each given by its first strike, and with these nodes' clocks set right. */
     public record Rerun(
-            List<FaultChanged> faults, List<NodeId> clocks, Verdict.Status status, double number) {}
+            List<FaultChanged> faults, List<NodeId> clocks, Status status, Measurement result) {}
 }

@@ -25,7 +25,7 @@ public sealed interface OutageClaim extends Claim
      *
      * @param slow the operation that took all this time, if it succeeded
      * @param stretches the longest ones, the longest first
-     * @param lasted whether the client got no answer later, either
+     * @param lasted whether it lasted until the run ended
      */
     record Outage(
             long atNanos,

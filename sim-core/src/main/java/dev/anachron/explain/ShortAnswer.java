@@ -1,5 +1,6 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Interval;
 import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.internal.TransactionStep;
@@ -213,21 +214,13 @@ public final class ShortAnswer {
         } else if (own.get(0) instanceof RollCall call && call.tooFew()) {
             return List.of(call);
         }
-        return steps.has(OutageClaim.Candidacies.class) && steps.has(Path.Refused.class)
-                ? Stream.concat(
-                                steps.all(OutageClaim.Candidacies.class),
-                                steps.all(Path.Refused.class).map(Claim.class::cast))
-                        .toList()
-                : Stream.concat(
-                                own.stream().limit(2),
-                                steps.all(OutageClaim.TimedOut.class)
-                                        .filter(late -> stretches
-                                                        .get(0)
-                                                        .time()
-                                                        .overlapNanos(
-                                                                late.atNanos() - late.nanos(),
-                                                                late.atNanos())
-                                                > 0))
-                        .toList();
+        if (steps.has(OutageClaim.Candidacies.class) && steps.has(Path.Refused.class)) {
+            Stream<Path.Refused> votes = steps.all(Path.Refused.class);
+            return Stream.<Claim>concat(steps.all(OutageClaim.Candidacies.class), votes).toList();
+        }
+        Interval time = stretches.get(0).time();
+        Stream<OutageClaim.TimedOut> late = steps.all(OutageClaim.TimedOut.class)
+                .filter(one -> time.overlapNanos(one.atNanos() - one.nanos(), one.atNanos()) > 0);
+        return Stream.concat(own.stream().limit(2), late).toList();
     }
 }

@@ -1,5 +1,10 @@
 package dev.anachron.run.blame;
 
+import dev.anachron.check.Measurement;
+import dev.anachron.report.RerunSentences;
+import dev.anachron.page.ReportSummary;
+import java.util.stream.Stream;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
@@ -38,7 +43,15 @@ public final class StoryCauses {
 
     /** Adds these runs for each violation with a story, if they are quick. */
     public static Judged of(Judged judged) {
-        List<Finding> told = judged.explained();
+        return of(judged, judged.explained());
+    }
+
+    /** The same, also for the number that the scenario is about. */
+    public static Judged of(Judged judged, Scenario scenario) {
+        return of(judged, Stream.concat(judged.explained().stream(), ReportSummary.askedNumber(judged, scenario).stream()).distinct().toList());
+    }
+
+    private static Judged of(Judged judged, List<Finding> told) {
         Disturbed disturbed = Disturbed.of(judged);
         Run run = judged.run();
         long runs = EVENTS_AT_MOST / Math.max(1, run.events());
@@ -118,19 +131,24 @@ public final class StoryCauses {
                                                         .limit(),
                                                 number,
                                                 ended.verdicts().get(finding.checker())),
-                                        number);
+ shown(measure(finding, judged), number, other));
                             })
                             .toList();
                 })
                 .filter(some -> faults.size() + clocks.size() > 0);
     }
 
+    private static Measurement shown(String measure, double number, Dossier run) {
+        double compared = RerunSentences.compared(measure, number, run);
+        return Limits.measure(measure).map(one -> one.marking(compared, run)).orElse(Measurement.exactly(compared));
+    }
+
     private static Status status(@Nullable Limit limit, double number, @Nullable Verdict verdict) {
         if (verdict != null) {
             return verdict.status();
         }
-        return limit == null || Double.isNaN(number)
+        return Double.isNaN(number)
                 ? Status.UNKNOWN
-                : limit.kept().test(number) ? Status.VALID : Status.INVALID;
+                : limit != null && limit.kept().test(number) ? Status.VALID : Status.INVALID;
     }
 }

@@ -115,11 +115,11 @@ class CatalogueOutagesTest {
                     pre-vote-rules     | refuse-for-old-leader | b refused (it still took a for the leader
                     split-vote         | equal                | it had already voted for itself in that term
                     leaseholder        | lease-apart          | had forwarded; the request to n3 was lost in the partition
-                    add-before-remove  | add-first            | to store the entry, because n3 and n4 were down
+                    add-before-remove  | add-first            | to store the entry, but n3 and n4 were down
                     dead-server-cleanup | cleanup             | n3 waited for the votes of a majority of the voters (n1 and n3)
                     two-sentinels      | two-machines         | s2 waited for a majority of the watchers (s1 and s2)
                     metadata-storm     | impatient            | 2,582 were outdated
-                    roblox-2021        | slow-log             | no answer had come from n1 after 1 s (2 s for writing to disk)
+                    roblox-2021        | slow-log             | no answer had come from n1 yet (2 s for writing to disk)
                     arbiter            | with-arbiter         | which the arbiter a could not do
                     preferred-leader   | hands-over           | it was handing its leadership over to n1
                     cloudflare-2020    | half-dead-switch     | to n1 was lost in the partition

@@ -47,7 +47,7 @@ class OutagesTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
-            | crash: [n1, n2]                      | because n1 and n2 were down | No node led
+            | crash: [n1, n2]                      | but n1 and n2 were down | No node led
             | partition: { from: [n2, n3], to: n1 } | the answers of n2 and n3 were lost | n1 waited for a majority
             | loss: { share: 100%, from: c1 }       | The loss of all messages from c1 ended. | the request to n1, n2 and n3 was lost
             , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | by 800 ms      | 801 ms in the queue for the disk
@@ -120,7 +120,7 @@ class OutagesTest {
                 .last()
                 .extracting(Evidence::text)
                 .asString()
-                .endsWith("Without the pause at 1.600 s: unavailable-for 784 ms, too.");
+                .endsWith("Without the pause at 1.600 s: a client got no answer for 784 ms, too.");
     }
 
     /** Otherwise the smallest form of an outage would be one request at the end of a run. */

@@ -51,10 +51,10 @@ class ReasonsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | 4.79 s in the queue for the disk & because n1 and n2 were down
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | 4.79 s in the queue for the disk & but n1 and n2 were down
             { at: 3s, for: 3s, crash: [n1, n2] }, { at: 6s, for: 3s, pause: all }, { at: 9s, for: 3s, loss: { share: 100%, from: clients } } | were down & were paused & were lost
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | because n1 and n2 were down & the request to n3 was lost
-            { at: 0s, for: 4s, crash: [n1, n2] } | No node led & because n1 and n2 were down
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | but n1 and n2 were down & the request to n3 was lost
+            { at: 0s, for: 4s, crash: [n1, n2] } | No node led & but n1 and n2 were down
             { at: 3s, for: 5s, loss: { share: 100%, from: c2 } } | So c2 got no answer for 5.01 s & the request to n1, n2 and n3 was lost
             { at: 3s, for: 8s, delay: { by: 700ms, from: all, to: all } } | No node led & 1.4 s each on the network
             { at: 3s, for: 8s, bandwidth: { rate: 1KB/s, queue: 4KB } } | 1.08 s each on the network
@@ -73,7 +73,7 @@ class ReasonsTest {
                         "cluster.shards={ a: [n1, n2, n3], b: [n4, n5, n6] }",
                         "faults=[{ at: 3s, for: 8s, crash: [n4, n5] }]"))
                 .contains(" got no answer from b for 8.1")
-                .contains("n6 waited for the votes of a majority, because n4 and n5 were down");
+                .contains("n6 waited for the votes of a majority, but n4 and n5 were down");
     }
 
     @ParameterizedTest(name = "{1}")
@@ -156,7 +156,7 @@ class ReasonsTest {
                                 "cluster={ protocol: zab, nodes: 3 }",
                                 "faults=[{ at: 3s, delay: { by: 800ms, type: NewLeader } }, { at: 4s, crash: leader }]"))
                 .contains(
-                        "store its history; no answer had come from n1 after 194 ms (802 ms on the network)");
+                        "store its history; no answer had come from n1 yet (802 ms on the network)");
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.anachron.explain.outage;
 
+import dev.anachron.explain.Claims;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
@@ -9,6 +10,7 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.Stretch;
+import dev.anachron.explain.Path;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -62,20 +64,24 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         && one.returnedNanos() == time.toNanos())
                 .findFirst();
         tellSteppingDown();
-        List<Stretch> stretches = stretches();
+        Claims spent = new Claims(slow.flatMap(one -> timeSpent(one, story.part)).stream().toList());
+        boolean queued = spent.all(OutageClaim.TimeSpent.class)
+                .anyMatch(one -> one.parts().get(0).kind() == Kind.QUEUE);
+        List<Stretch> stretches = stretches(queued);
         stretches.forEach(stretch -> stretch.claims().stream()
                 .filter(one -> !repeats(one))
                 .sorted(Comparator.comparing(one -> one instanceof RollCall))
                 .forEach(story::add));
-        slow.flatMap(one -> timeSpent(one, story.part)).ifPresent(story::add);
+        spent.list().forEach(story::add);
         tellElections(slow.map(one -> Exchange.of(one, story.trace()).answeredNanos())
                 .orElse(time.toNanos()));
         tellGivingUp();
         SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
                 .forEach(story::add);
         story.tellDriftingClocks();
+        // Retries keep a queue long after the fault that began it.
         return story.end(
-                time.fromNanos(),
+                queued && story.told().has(Path.Queue.class) ? 0 : time.fromNanos(),
                 time.toNanos(),
                 new OutageClaim.Outage(
                         time.toNanos(),
@@ -84,16 +90,17 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         shard(),
                         slow.orElse(null),
                         stretches,
-                        answered.isEmpty()));
+                        answered.isEmpty() && time.toNanos() >= story.trace().endNanos()));
     }
 
-    /** The longest stretch for each reason, ordered by the total time of that reason. */
-    public List<Stretch> stretches() {
+    /** The longest stretch for each reason, ordered by the total time of that reason. A wait in a queue is one stretch. */
+    public List<Stretch> stretches(boolean queued) {
         ClusterTimeline timeline = story.timeline();
         long[] cuts = Stream.of(timeline.faults(), timeline.stops(), timeline.leaderships())
                 .flatMap(List::stream)
                 .flatMapToLong(span -> LongStream.of(span.fromNanos(), span.toNanos()))
                 .filter(nanos -> nanos > time.fromNanos() && nanos < time.toNanos())
+                .filter(nanos -> !queued)
                 .sorted()
                 .distinct()
                 .toArray();
@@ -144,11 +151,11 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 run.timeline(),
                 Collections.singletonMap(operation.id(), operation.invokedNanos()),
                 (id, parts) -> {
-                    // Another client's request may have ended the wait, but its timer did not cause
-                    // it.
+                    // Another request may have ended the wait, but its timer did not cause it.
                     if (parts.stream()
                             .noneMatch(part -> part.kind() == Kind.TIMER
-                                    && !part.parties().contains(operation.client())
+                                    && (!part.parties().contains(operation.client())
+ || part.names().contains("NextOperation"))
                                     && !run.shard().nodes().containsAll(part.parties()))) {
                         found.add(new OutageClaim.TimeSpent(
                                 operation.returnedNanos(), operation, parts));

@@ -88,8 +88,9 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                 .filter(leader -> peers.stream().anyMatch(peer -> isAtFault(leader, peer)))
                 .flatMap(leader -> heartbeats(leader).stream())
                 .forEach(claims::add);
-        peers.stream()
-                .flatMap(peer -> Stream.ofNullable(peer.delay()))
+        Stream.concat(
+                        peers.stream().flatMap(peer -> Stream.ofNullable(peer.delay())),
+                        told.all(OutageClaim.TimeSpent.class).map(spent -> spent.parts().get(0)))
                 .filter(part -> part.kind() == Kind.QUEUE || part.kind() == Kind.DISK_QUEUE)
                 .limit(1)
                 .map(part -> queue(part.parties().get(0)))

@@ -1,7 +1,7 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.trace.CriticalPaths;
 import dev.anachron.base.ControlCharacters;
-import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
@@ -13,7 +13,7 @@ import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
-import dev.anachron.explain.RollCall;
+
 import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
@@ -81,22 +81,8 @@ public final class Narrator {
         return ShortAnswer.outcome(story).map(this::words).map(ControlCharacters::escaped);
     }
 
-    /** The few sentences of a story that show how it happened; empty if its outcome says all. */
-    public String reasons(List<Claim> story) {
-        long outageNanos =
-                ShortAnswer.outcome(story).orElse(null) instanceof OutageClaim.Outage outage
-                        ? outage.atNanos() - outage.fromNanos()
-                        : 0;
-        return ShortAnswer.reasons(story).stream()
-                .map(one -> moment(one, outageNanos) + sentence(one).text())
-                .collect(Collectors.joining(" "));
-    }
-
-    /** Without its time, a short wait would pass for the reason of a whole outage. */
-    private static String moment(Claim claim, long outageNanos) {
-        return claim instanceof RollCall call
-                        && 2 * (call.untilNanos() - call.atNanos()) < outageNanos
-                ? "At " + SimTime.moment(call.atNanos()) + ", "
-                : "";
+    /** A part of a critical path, beginning with its length. */
+    public String part(CriticalPaths.Part part) {
+        return new OutageSentences(notation).part(part);
     }
 }

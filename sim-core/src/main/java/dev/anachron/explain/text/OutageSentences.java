@@ -8,7 +8,7 @@ import dev.anachron.check.requests.Quantiles;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
-import dev.anachron.explain.story.StormStory;
+
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
@@ -29,6 +29,10 @@ import java.util.stream.Collectors;
 /** The sentences for each {@link OutageClaim}, without their full stops. */
 record OutageSentences(Notation say) {
     private static final int PARTS_AT_MOST = 4;
+    private static final Map<String, String> TIMERS = Map.of(
+            "RetryDue", "retry timer",
+            "HeartbeatDue", "next heartbeat",
+            "ElectionCheck", "election timer");
 
     String of(OutageClaim claim) {
         if (claim instanceof RollCall call) {
@@ -57,9 +61,9 @@ record OutageSentences(Notation say) {
         } else if (claim instanceof OutageClaim.SteppedDown end) {
             return say.name(end.role().node()) + " stopped leading on "
                     + (end.input() instanceof Delivered message
-                            ? say.name(message.from()) + "'s "
-                            : "its own timer ")
-                    + StormStory.type(end.input()) + ", and became "
+                            ? say.name(message.from()) + "'s " + message.message().type()
+                            : "its own time-out")
+                    + ", and became "
                     + Roles.told((Fact.Role) end.role().fact());
         }
         OutageClaim.Elections all = (OutageClaim.Elections) claim;
@@ -77,7 +81,7 @@ record OutageSentences(Notation say) {
                 ? say.own(slow) + " took " + length
                 : say.name(outage.client()) + " got no answer "
                         + (outage.shard().isEmpty() ? "" : "from " + outage.shard() + " ") + "for "
-                        + length + (outage.lasted() ? ", and none in time later, either" : "");
+                        + length + (outage.lasted() ? ", until the run ended" : "");
     }
 
     /** Parts under a twentieth of the whole are summed up. */
@@ -95,7 +99,7 @@ record OutageSentences(Notation say) {
                         : ", and " + Quantiles.Sample.of(restNanos).text() + " for the rest");
     }
 
-    private String part(Part part) {
+    String part(Part part) {
         String who = say.names(part.parties());
         return Quantiles.Sample.of(part.nanos()).text()
                 + switch (part.kind()) {
@@ -110,10 +114,8 @@ record OutageSentences(Notation say) {
                     case DISK -> " for the disk of " + who;
                     case PAUSE -> " in a pause of " + who;
                     case TIMER ->
-                        " for " + who + "'s timer"
-                                + (part.names().isEmpty()
-                                        ? ""
-                                        : " " + String.join(", ", part.names()));
+                        " for " + who + "'s "
+                                + TIMERS.getOrDefault(String.join(" ", part.names()), "timer");
                     case OTHER -> " that the trace does not explain";
                 };
     }
@@ -131,7 +133,7 @@ record OutageSentences(Notation say) {
         Predicate<Peer> blamed = peer -> call.tooFew() && peer.isObstacle();
         String others = fates(call, blamed.negate(), "; ");
         return caller + " waited for " + call.what()
-                + (call.tooFew() ? ", because " + fates(call, blamed, ", and ") : "")
+                + (call.tooFew() ? ", but " + fates(call, blamed, ", and ") : "")
                 + (others.isEmpty() ? "" : "; " + others);
     }
 
@@ -160,12 +162,14 @@ record OutageSentences(Notation say) {
                         : peer.message().message().type());
         FaultChanged fault = peer.fault();
         Part delay = peer.delay();
+        long waitedNanos = call.untilNanos() - peer.message().atNanos();
         String lost = "lost"
                 + (fault != null && fault.description().type() == FaultType.PARTITION
                         ? " in the partition"
                         : "");
         return switch (peer.fate()) {
-            case UNDER_WAY -> who + " never took up " + message;
+            case UNDER_WAY -> message + " of " + SimTime.moment(peer.message().atNanos())
+ + " had not been handled by " + who;
             case DOWN ->
                 who + (peer.received() ? " got " + message + ", and crashed later" : was + "down");
             case PAUSED ->
@@ -173,8 +177,10 @@ record OutageSentences(Notation say) {
             case LOST -> message + " to " + who + " was " + lost;
             case QUEUE_FULL -> message + " to " + who + " was dropped from a full queue";
             case LATE ->
-                "no answer had come from " + who + " after "
-                        + SimTime.length(call.untilNanos() - peer.message().atNanos())
+                "no answer had come from " + who
+                        + (delay != null && delay.nanos() > waitedNanos
+                                ? " yet"
+                                : " after " + SimTime.length(waitedNanos))
                         + (delay == null ? "" : " (" + delay(delay, peer, many) + ")");
             case SILENT ->
                 who + " got " + message + ", but sent nothing back by "

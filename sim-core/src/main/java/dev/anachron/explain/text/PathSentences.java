@@ -35,10 +35,10 @@ record PathSentences(Notation say) {
                     + (refused.always() ? ": " : ", for example: ") + refused.why() + ".";
         } else if (path instanceof Path.Queue queue) {
             return "Messages waited at " + say.name(queue.node()) + ", one of them for "
-                    + SimTime.length(queue.longestNanos()) + "."
+                    + SimTime.length(queue.longestNanos())
                     + (queue.outdated() == 0
-                            ? ""
-                            : " Of the " + Counts.grouped(queue.taken(), "request")
+                            ? "."
+                            : "; of the " + Counts.grouped(queue.taken(), "request")
                                     + " that it took up" + until + ", "
                                     + Digits.grouped(queue.outdated())
                                     + Notation.were(queue.outdated())
@@ -105,8 +105,7 @@ record PathSentences(Notation say) {
     private String refusal(Path.Refused refused) {
         String nodes = say.names(refused.by()) + (refused.by().size() > 1 ? " each" : "");
         if (refused.type().isEmpty() && refused.to().equals(refused.by())) {
-            return nodes
-                    + (refused.by().size() == 1 ? " lowered its guarantee" : " gave this reason");
+            return nodes + (refused.by().size() == 1 ? " lowered its guarantee" : " refused");
         }
         boolean mutual =
                 refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);

@@ -57,6 +57,12 @@ final class StandIns {
                 .filter(node -> !round.acknowledged.contains(node))
                 .toList();
         List<NodeId> standIns = standIns(round, round.acknowledged.size());
+        if (!standIns.isEmpty() && !round.isAnswered()) {
+            out.refuses(
+                    context.self(),
+                    to -> to.value("it had stopped waiting for " + NodeId.list(missing)
+                            + ", and asked " + NodeId.list(standIns) + " to stand in"));
+        }
         for (int i = 0; i < missing.size(); i++) {
             NodeId home = missing.get(i);
             if (i < standIns.size()) {
@@ -68,12 +74,7 @@ final class StandIns {
     }
 
     private void putHint(Round round, NodeId home, NodeId standIn, Cell cell, Outbox out) {
-        if (!round.isAnswered()) {
-            out.refuses(
-                    context.self(),
-                    to -> to.value("it had stopped waiting for the replica " + home + ", and let "
-                            + standIn + " stand in for it"));
-        }
+        
         if (standIn.equals(context.self())) {
             keepHint(round, home, cell, out);
             coordinator.onAcknowledged(round, standIn, out);
