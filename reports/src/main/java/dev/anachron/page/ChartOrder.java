@@ -1,8 +1,9 @@
 package dev.anachron.page;
 
 import dev.anachron.check.measure.Waits;
-import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.page.VariantView.Picture;
+import dev.anachron.picture.view.chart.Chart;
+
 import java.util.List;
 
 /** Which charts of a variant are open, and which are folded. It goes by their names, which stored pages have, too. */
@@ -21,10 +22,12 @@ public final class ChartOrder {
 
     /** The charts before the player. */
     public static List<Picture> open(VariantView variant, boolean stalenessFirst) {
-        return (stalenessFirst ? STALENESS_FIRST : LATENCY_FIRST).stream()
-                .flatMap(name -> variant.charts().stream().filter(chart -> chart.name().equals(name)))
-                .filter(Picture::hasMarks)
-                .toList();
+        return (stalenessFirst ? STALENESS_FIRST : LATENCY_FIRST)
+                .stream()
+                        .flatMap(name -> variant.charts().stream()
+                                .filter(chart -> chart.name().equals(name)))
+                        .filter(Picture::hasMarks)
+                        .toList();
     }
 
     /** The charts that open on request. */

@@ -1,14 +1,13 @@
 package dev.anachron.page;
 
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.Claims;
-import java.util.ArrayList;
-import dev.anachron.explain.ShortAnswer;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Measure;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.copy.QuorumSets;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.transaction.TransactionStories;
@@ -20,6 +19,7 @@ import dev.anachron.report.Report;
 import dev.anachron.report.RerunSentences;
 import dev.anachron.scenario.Setup;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 /** The answer without an author: the reason in one variant, its result, and that of the others. */
 final class DerivedAnswer {
     private static final int SENTENCES_AT_MOST = 3;
-
 
     private final Report report;
     private final Subject subject;
@@ -94,7 +93,14 @@ final class DerivedAnswer {
     /** A question about a cost is not answered by a violation that its author did not ask about. */
     private Optional<Finding> finding() {
         boolean cost = Findings.measured(main, asked).isPresent() && !Phrases.counts(asked);
-        return ReportSummary.askedNumber(main, report.scenario()).or(() -> Focus.of(main, subject, mark).map(Focus::finding).filter(one -> !cost || one.checker().equals(asked) || (Focus.isAboutMain(main) && (report.scenario().told().about().isEmpty() || main.findings().contains(one)))))
+        return ReportSummary.askedNumber(main, report.scenario())
+                .or(() -> Focus.of(main, subject, mark)
+                        .map(Focus::finding)
+                        .filter(one -> !cost
+                                || one.checker().equals(asked)
+                                || (Focus.isAboutMain(main)
+                                        && (report.scenario().told().about().isEmpty()
+                                                || main.findings().contains(one)))))
                 .or(() -> cost || mark.wrong() ? main.explainedNumber(asked) : Optional.empty());
     }
 
@@ -108,7 +114,7 @@ final class DerivedAnswer {
         Optional<String> outcome = narrator.outcome(story);
         String what = outcome.orElseGet(
                 () -> ResultSentences.clause(main, direct ? asked : finding.checker()) + ".");
-        
+
         boolean answered = direct
                 ? outcome.isEmpty() || !addsNumber()
                 : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
@@ -121,28 +127,41 @@ final class DerivedAnswer {
         boolean reserved = ResultSentences.reservation(main, subject, mark).isPresent();
         boolean withNumber = !brief && (!answered || reserved);
         String numbers = others.clauses(withNumber);
-        long toldNanos = new Claims(story).last(OutageClaim.Outage.class).map(one -> one.atNanos() - one.fromNanos()).orElse(0L);
+        long toldNanos = new Claims(story)
+                .last(OutageClaim.Outage.class)
+                .map(one -> one.atNanos() - one.fromNanos())
+                .orElse(0L);
         String outage = withNumber && mark.good() ? "" : outageBeyond(toldNanos);
         // The number replaces its example, unless that is the outage which the reason explains.
-        boolean replaced = direct && withNumber && !reasons.isEmpty() && (!outage.isEmpty() || (toldNanos == 0 ? reasons.size() > 1 || !mark.wrong() : VariantHeadline.outageNanos(main) == 0));
+        boolean replaced = direct
+                && withNumber
+                && !reasons.isEmpty()
+                && (!outage.isEmpty()
+                        || (toldNanos == 0
+                                ? reasons.size() > 1 || !mark.wrong()
+                                : VariantHeadline.outageNanos(main) == 0));
         List<Part> results = new ArrayList<>();
         if (!replaced) {
-            results.add(new Part(outage.isEmpty() ? what : joined(what, outage), mark.wrong() ? "wrong" : ""));
+            results.add(new Part(
+                    outage.isEmpty() ? what : joined(what, outage), mark.wrong() ? "wrong" : ""));
         }
         if (replaced && !outage.isEmpty()) {
             results.add(new Part(outage, ""));
         }
         if (!numbers.isEmpty()) {
-            results.add(new Part(Texts.sentence(numbers), replaced && mark.wrong() ? "wrong" : "second"));
+            results.add(new Part(
+                    Texts.sentence(numbers), replaced && mark.wrong() ? "wrong" : "second"));
         }
         return withReasons(finding, reasons, why.isFailover(), results);
     }
 
     /** The decisive fault gets a sentence if there is room, and otherwise a few words before the reason. */
-    private List<Part> withReasons(Finding finding, List<String> reasons, boolean faultNamed, List<Part> results) {
+    private List<Part> withReasons(
+            Finding finding, List<String> reasons, boolean faultNamed, List<Part> results) {
         List<String> first = new ArrayList<>(reasons);
         RerunSentences reruns = new RerunSentences(main, finding);
-        boolean room = report.variants().size() == 1 && first.size() + results.size() < SENTENCES_AT_MOST;
+        boolean room =
+                report.variants().size() == 1 && first.size() + results.size() < SENTENCES_AT_MOST;
         while (first.size() + results.size() > SENTENCES_AT_MOST) {
             first.add(0, joined(first.remove(0), first.remove(0)));
         }
@@ -150,7 +169,8 @@ final class DerivedAnswer {
             ShortAnswer.reasons(main.claims(finding)).stream()
                     .findFirst()
                     .flatMap(step -> reruns.decisiveBefore(step.atNanos()))
-                    .ifPresent(fault -> first.set(0, "After " + fault + ", " + continuing(first.get(0))));
+                    .ifPresent(fault ->
+                            first.set(0, "After " + fault + ", " + continuing(first.get(0))));
         }
         List<Part> all = new ArrayList<>();
         first.forEach(one -> all.add(new Part(one, "")));
@@ -163,7 +183,8 @@ final class DerivedAnswer {
     private String outageBeyond(long toldNanos) {
         long nanos = VariantHeadline.outageNanos(main);
         return nanos > toldNanos && !List.of(Subject.OUTAGE, Subject.OUTCOME).contains(asked)
-                ? "a client got no answer in time for " + main.measured(Subject.OUTAGE).result().marked(Texts.span(nanos)) + "."
+                ? "a client got no answer in time for "
+                        + main.measured(Subject.OUTAGE).result().marked(Texts.span(nanos)) + "."
                 : "";
     }
 
@@ -187,7 +208,8 @@ final class DerivedAnswer {
                 report.variants().size() == 1 && mark.good() ? price() : Optional.empty();
         if (price.isEmpty() && ResultSentences.reservation(main, subject, mark).isPresent()) {
             return sentences(
-                    ResultSentences.qualified(main, subject, mark) + ".", mark.good() ? "" : outageBeyond(0),
+                    ResultSentences.qualified(main, subject, mark) + ".",
+                    mark.good() ? "" : outageBeyond(0),
                     others.clauses(false));
         }
         List<String> faults = main.run().faults().stream()
@@ -199,7 +221,8 @@ final class DerivedAnswer {
                 ResultSentences.clause(main, asked)
                         + (faults.isEmpty() ? "" : ", despite " + few(faults)) + ".",
                 price.orElseGet(() -> mark.good()
-                        ? new Narrator(main.dossier()).paragraph(QuorumSets.overlap(main.dossier())) : outageBeyond(0)),
+                        ? new Narrator(main.dossier()).paragraph(QuorumSets.overlap(main.dossier()))
+                        : outageBeyond(0)),
                 others.clauses(false));
     }
 
@@ -212,7 +235,9 @@ final class DerivedAnswer {
                         : Optional.empty())
                 .map(main::claims)
                 .or(() -> Optional.of(TransactionStories.ofScript(main.dossier())))
-                .flatMap(story -> narrator.outcome(story).map(what -> ("On the way, " + what + " " + reasonOfPrice(story, narrator)).strip()));
+                .flatMap(story -> narrator.outcome(story)
+                        .map(what -> ("On the way, " + what + " " + reasonOfPrice(story, narrator))
+                                .strip()));
     }
 
     /** A short outage is no answer to the question, so it needs no reason. */
@@ -220,7 +245,8 @@ final class DerivedAnswer {
         Claims all = new Claims(story);
         return all.has(OutageClaim.Outage.class) && VariantHeadline.outageNanos(main) == 0
                 ? ""
-                : new AnswerReasons(main, all, narrator).sentences().stream().reduce(this::joined).orElse("");
+                : new AnswerReasons(main, all, narrator)
+                        .sentences().stream().reduce(this::joined).orElse("");
     }
 
     private static String few(List<String> faults) {
@@ -271,6 +297,5 @@ final class DerivedAnswer {
                         && clause.length() > name.length()
                         && (name.endsWith("=")
                                 || !Character.isLetter(clause.charAt(name.length()))));
-        
     }
 }

@@ -1,11 +1,11 @@
 package dev.anachron.page;
 
-import dev.anachron.report.RerunSentences;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.RerunSentences;
 import dev.anachron.scenario.Expectation;
 
 import java.util.List;
@@ -100,7 +100,11 @@ public final class Findings {
 
     /** The number by which variants are compared. A latency is infinite if its request got no answer. */
     static double compared(Judged judged, String measure) {
-        boolean open = measured(judged, measure).filter(one -> one.result().atLeast()).isPresent();
-        return RerunSentences.compared(measure, open ? Double.POSITIVE_INFINITY : number(judged, measure), judged.dossier());
+        boolean open =
+                measured(judged, measure).filter(one -> one.result().atLeast()).isPresent();
+        return RerunSentences.compared(
+                measure,
+                open ? Double.POSITIVE_INFINITY : number(judged, measure),
+                judged.dossier());
     }
 }

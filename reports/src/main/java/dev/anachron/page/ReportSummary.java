@@ -1,8 +1,7 @@
 package dev.anachron.page;
 
-import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
@@ -14,7 +13,8 @@ import java.util.stream.Stream;
 
 /** The texts of a page's first screen, for a terminal. Unlike a {@link PageView}, they need no pictures. */
 public final class ReportSummary {
-    private static final List<String> LOADS = List.of("throughput", "queue-growth", "longest-queue");
+    private static final List<String> LOADS =
+            List.of("throughput", "queue-growth", "longest-queue");
 
     private final Report report;
     private final Subject subject;
@@ -45,11 +45,15 @@ public final class ReportSummary {
      */
     public static Optional<Judged.Finding> askedNumber(Judged judged, Scenario scenario) {
         String about = scenario.told().about();
-        if (judged.blame() != null || !scenario.told().answer().isEmpty() || Phrases.counts(about)) {
+        if (judged.blame() != null
+                || !scenario.told().answer().isEmpty()
+                || Phrases.counts(about)) {
             return Optional.empty();
         }
         return judged.explainedNumber(about)
-                .or(() -> ShownLatency.of(about, judged.dossier()).isPresent() || (about.equals("throughput") && VariantHeadline.outageNanos(judged) > 0)
+                .or(() -> ShownLatency.of(about, judged.dossier()).isPresent()
+                                || (about.equals("throughput")
+                                        && VariantHeadline.outageNanos(judged) > 0)
                         ? judged.explainedNumber(Subject.OUTAGE)
                         : Optional.empty())
                 .or(() -> LOADS.contains(about) ? limitingLatency(judged) : Optional.empty());
@@ -58,7 +62,9 @@ public final class ReportSummary {
     /** A latency explains a throughput or a queue only if requests failed or were skipped. */
     private static Optional<Judged.Finding> limitingLatency(Judged judged) {
         return Stream.of("latency.write.p50", "latency.read.p50")
-                .filter(name -> ShownLatency.of(name, judged.dossier()).flatMap(ShownLatency::reservation).isPresent())
+                .filter(name -> ShownLatency.of(name, judged.dossier())
+                        .flatMap(ShownLatency::reservation)
+                        .isPresent())
                 .flatMap(name -> judged.explainedNumber(name).stream())
                 .findFirst();
     }

@@ -212,7 +212,8 @@ public record VariantHeadline(String value, String what, String but, String styl
         var stops = judged.dossier().timeline().stops();
         return Outages.of(judged.dossier()).byClient().entrySet().stream()
                 .flatMap(client -> client.getValue().stream()
-                        .filter(wait -> wait.fromNanos() >= started || wait.toNanos() - started >= SILENCE_NANOS)
+                        .filter(wait -> wait.fromNanos() >= started
+                                || wait.toNanos() - started >= SILENCE_NANOS)
                         .filter(wait -> stops.stream()
                                 .noneMatch(stop -> stop.began().node().equals(client.getKey())
                                         && stop.fromNanos() < wait.toNanos()

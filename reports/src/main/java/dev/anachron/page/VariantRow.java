@@ -244,7 +244,10 @@ public record VariantRow(
 
     private static Expected expected(Judged judged, Judged.Met met) {
         return new Expected(
-                !met.refuted(), met.met() || met.refuted() ? Badge.met(met.met()) : Badge.open("not with this seed"),
+                !met.refuted(),
+                met.met() || met.refuted()
+                        ? Badge.met(met.met())
+                        : Badge.open("not with this seed"),
                 met.expectation().written(),
                 met.measured(),
                 judged.idle(met));

@@ -1,6 +1,5 @@
 package dev.anachron.report;
 
-import dev.anachron.explain.Claims;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
@@ -21,6 +20,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.story.Explanation;
@@ -178,9 +178,11 @@ public record Judged(
      * @param measured the result in a few words: {@code violated}, {@code 37}
      */
     public record Met(Expectation expectation, boolean met, String measured) {
-/** Whether it fails the run. Another seed cannot refute "sometimes". */
-public boolean refuted() { return !met && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED; }
-}
+        /** Whether it fails the run. Another seed cannot refute "sometimes". */
+        public boolean refuted() {
+            return !met && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED;
+        }
+    }
 
     /** This result with a more complete run. */
     public Judged with(Run more) {
@@ -294,11 +296,16 @@ public boolean refuted() { return !met && expectation.sense() != Expectation.Sen
         boolean told = findings.stream().anyMatch(this::explains);
         // A variant that fails tells all these stories, so that of its answer must be among them.
         Stream<Finding> asked = Stream.ofNullable(selected)
-                .filter(one -> !met() && !findings.contains(one) && one.checker().equals(variant.setup().measuring().about()))
+                .filter(one -> !met()
+                        && !findings.contains(one)
+                        && one.checker().equals(variant.setup().measuring().about()))
                 .filter(one -> !variant.expects(one.checker()));
-        return Stream.concat(asked, limits().stream()
-                .filter(finding -> isAlwaysTold(finding)
-                        || ((isUnmet(finding) || !(told || isQuick(finding))) && hasStory(finding))))
+        return Stream.concat(
+                        asked,
+                        limits().stream()
+                                .filter(finding -> isAlwaysTold(finding)
+                                        || ((isUnmet(finding) || !(told || isQuick(finding)))
+                                                && hasStory(finding))))
                 .toList();
     }
 
@@ -322,8 +329,8 @@ public boolean refuted() { return !met && expectation.sense() != Expectation.Sen
     /** Whether the variant expects the promise to hold. */
     private boolean isUnmet(Finding finding) {
         return expectations.stream()
-                .anyMatch(
-                        one -> one.refuted() && one.expectation().subject().equals(finding.checker()));
+                .anyMatch(one ->
+                        one.refuted() && one.expectation().subject().equals(finding.checker()));
     }
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
@@ -409,13 +416,18 @@ public boolean refuted() { return !met && expectation.sense() != Expectation.Sen
         // The story of an overload has all earlier faults, since any of them may have begun it.
         RerunSentences reruns = new RerunSentences(this, finding);
         return new Claims(all).has(Path.Queue.class)
-                ? all.stream().filter(one -> !(one instanceof Step.Fault fault && reruns.isHarmless(fault.event()))).toList()
+                ? all.stream()
+                        .filter(one -> !(one instanceof Step.Fault fault
+                                && reruns.isHarmless(fault.event())))
+                        .toList()
                 : all;
     }
 
-    public boolean refuted() { return expectations.stream().anyMatch(Met::refuted); }
+    public boolean refuted() {
+        return expectations.stream().anyMatch(Met::refuted);
+    }
 
-public boolean met() {
+    public boolean met() {
         return expectations.stream().allMatch(Met::met);
     }
 

@@ -8,7 +8,6 @@ import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.OperationLatency.Among;
@@ -39,7 +38,7 @@ import java.util.stream.Stream;
 
 /** What a reader must know before believing the numbers of a run. */
 public final class LoadNotices {
-public static final String SKIPPED = "skipped";
+    public static final String SKIPPED = "skipped";
 
     /** A client keeps its rate if it skips less than one request in this many. */
     private static final int SKIPPED_ONE_IN = 10;
@@ -168,8 +167,7 @@ public static final String SKIPPED = "skipped";
     /** Most clients skip some requests, which is no news unless the question is about load. */
     private static Optional<Notice> rate(Judged judged) {
         Dossier run = judged.dossier();
-        if (run.load().skipped().isEmpty()
-                || asked(judged).noneMatch(LoadNotices::isOfLoad)) {
+        if (run.load().skipped().isEmpty() || asked(judged).noneMatch(LoadNotices::isOfLoad)) {
             return Optional.empty();
         }
         Interval window = run.load().measuring().window();
@@ -206,10 +204,12 @@ public static final String SKIPPED = "skipped";
     }
 
     private static boolean isOfLoad(String measure) {
-return Waits.isLatency(measure) || Stream.of("throughput", "utilisation", "queue", "requests", "messages").anyMatch(measure::startsWith);
-}
+        return Waits.isLatency(measure)
+                || Stream.of("throughput", "utilisation", "queue", "requests", "messages")
+                        .anyMatch(measure::startsWith);
+    }
 
-private static Optional<Notice> survivors(Judged judged) {
+    private static Optional<Notice> survivors(Judged judged) {
         return judged.variant().expectations().stream()
                 .flatMap(one -> ShownLatency.of(one.subject(), judged.dossier()).stream())
                 .filter(shown -> shown.measure().among() == Among.ANSWERED

@@ -1,14 +1,13 @@
 package dev.anachron.report;
 
-import dev.anachron.check.Measure;
-import java.util.Optional;
-import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
 import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -32,45 +32,60 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
     /** A sentence for each result, those that kept the promise first. */
     public String all() {
         // Two long lists of faults, each told by one example, would read as a contradiction.
-        boolean many = judged.causes(finding).reruns().stream().filter(this::helps).count() > NAMES_AT_MOST + 1;
+        boolean many =
+                judged.causes(finding).reruns().stream().filter(this::helps).count()
+                        > NAMES_AT_MOST + 1;
         return sentences(rerun -> !many || helps(rerun), RESULTS_AT_MOST);
     }
 
     /** The first sentence about a run that went clearly better; empty for none. */
     public String ofRemedy() {
         boolean single = !faults(this::helps).isEmpty();
-        return sentences(one -> helps(one) && (!single || one.faults().size() + one.clocks().size() == 1), 1);
+        return sentences(
+                one -> helps(one)
+                        && (!single || one.faults().size() + one.clocks().size() == 1),
+                1);
     }
 
     /** The name of the only fault without which the run went clearly better, if it had struck by this moment. */
     public Optional<String> decisiveBefore(long atNanos) {
         List<FaultChanged> needed = faults(this::helps);
-        return needed.stream().filter(one -> needed.size() == 1 && one.atNanos() <= atNanos).findFirst().map(this::name);
+        return needed.stream()
+                .filter(one -> needed.size() == 1 && one.atNanos() <= atNanos)
+                .findFirst()
+                .map(this::name);
     }
 
     /** Whether the number is the same without this fault, and depends on another one. */
     boolean isHarmless(FaultChanged strike) {
         return judged.causes(finding).measure().equals(finding.checker())
                 && !faults(this::helps).isEmpty()
-                && faults(one -> one.result().value() == own()).stream().anyMatch(one -> one.fault() == strike.fault());
+                && faults(one -> one.result().value() == own()).stream()
+                        .anyMatch(one -> one.fault() == strike.fault());
     }
 
     private List<FaultChanged> faults(Predicate<Rerun> wanted) {
         return judged.causes(finding).reruns().stream()
-                .filter(one -> one.faults().size() == 1 && one.clocks().isEmpty() && wanted.test(one))
+                .filter(one ->
+                        one.faults().size() == 1 && one.clocks().isEmpty() && wanted.test(one))
                 .map(one -> one.faults().get(0))
                 .toList();
     }
 
     private boolean helps(Rerun rerun) {
         return rerun.status() == Status.VALID
-                || (Double.isFinite(rerun.result().value()) && !rerun.result().atLeast() && CLEARLY_MORE * harm(rerun.result().value()) < harm(own()));
+                || (Double.isFinite(rerun.result().value())
+                        && !rerun.result().atLeast()
+                        && CLEARLY_MORE * harm(rerun.result().value()) < harm(own()));
     }
 
     private double harm(double number) {
         String measure = judged.causes(finding).measure();
-        return measure.equals("availability") ? 1 - number
-                : Limits.measure(measure).filter(Measure::moreIsBetter).isPresent() ? 1 / number : number;
+        return measure.equals("availability")
+                ? 1 - number
+                : Limits.measure(measure).filter(Measure::moreIsBetter).isPresent()
+                        ? 1 / number
+                        : number;
     }
 
     private double own() {
@@ -81,7 +96,9 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
     /** The number by which runs are compared. A latency counts requests without an answer, and is infinite if they decide it. */
     public static double compared(String measure, double number, Dossier run) {
         return ShownLatency.of(measure, run)
-                .map(shown -> shown.value().over() ? Double.POSITIVE_INFINITY : shown.value().millis())
+                .map(shown -> shown.value().over()
+                        ? Double.POSITIVE_INFINITY
+                        : shown.value().millis())
                 .orElse(number);
     }
 
@@ -108,8 +125,7 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                         ? "the wrong clock of " + one.clocks().get(0)
                         : name(one.faults().get(0)))
                 .toList();
-        if (names.isEmpty()
-                || (names.size() < same.size() && !helps(same.get(0)))) {
+        if (names.isEmpty() || (names.size() < same.size() && !helps(same.get(0)))) {
             return "any fault";
         }
         return names.size() > NAMES_AT_MOST
@@ -143,16 +159,24 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
             return "requests went unanswered" + (Double.isInfinite(own()) ? ", too" : "");
         }
         Judged.Measured own = judged.measured(measure);
-        String there = rerun.result().marked(MeasureSentences.amount(measure, rerun.result().value(), own.unit()));
+        String there = rerun.result()
+                .marked(MeasureSentences.amount(measure, rerun.result().value(), own.unit()));
         String here = ShownLatency.of(measure, judged.dossier())
                 .map(MeasureSentences::amount)
-                .orElseGet(() -> own.result().marked(MeasureSentences.amount(measure, own.value(), own.unit())));
+                .orElseGet(() -> own.result()
+                        .marked(MeasureSentences.amount(measure, own.value(), own.unit())));
         return switch (measure) {
-                    case "stale-reads" -> Counts.of((long) rerun.result().value(), "stale read")
-                            + (judged.variant().setup().measuring().hasWindow() ? " in the measuring window" : "");
+                    case "stale-reads" ->
+                        Counts.of((long) rerun.result().value(), "stale read")
+                                + (judged.variant().setup().measuring().hasWindow()
+                                        ? " in the measuring window"
+                                        : "");
                     case "lost-writes" -> Counts.of((long) rerun.result().value(), "lost write");
-                    default -> MeasureSentences.withAmount(measure, rerun.result().value(), there);
+                    default ->
+                        MeasureSentences.withAmount(measure, rerun.result().value(), there);
                 }
-                + (there.equals(here) ? ", too" : rerun.result().value() == 0 ? "" : " instead of " + here);
+                + (there.equals(here)
+                        ? ", too"
+                        : rerun.result().value() == 0 ? "" : " instead of " + here);
     }
 }

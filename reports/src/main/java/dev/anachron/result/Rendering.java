@@ -45,6 +45,7 @@ public record Rendering(boolean page, List<String> charts, boolean svg, boolean 
 
     /** A chosen chart brings the one that compares the variants in the same quantity. */
     boolean has(String chart) {
-        return charts.stream().anyMatch(one -> chart.equals(one) || chart.equals(one + "-by-variant"));
+        return charts.stream()
+                .anyMatch(one -> chart.equals(one) || chart.equals(one + "-by-variant"));
     }
 }

@@ -243,7 +243,8 @@ public final class SweepJson {
                     .put("code", design.inputs().code());
         }
         if (!design.story().equals(Story.NONE)) {
-            JsonObject story = node.putObject("story").put("text", design.story().text());
+            JsonObject story =
+                    node.putObject("story").put("text", design.story().text());
             design.story().variants().forEach(story.putArray("variants")::add);
         }
         node.put("firstSeed", design.firstSeed());

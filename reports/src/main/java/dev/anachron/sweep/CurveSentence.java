@@ -126,7 +126,8 @@ public final class CurveSentence {
             clauses.add(start + trend(line.getValue(), axis, among));
         }
         List<Estimate> whole = curve.lines().values().iterator().next();
-        return "As the " + axis.words() + " went from " + axis.value(whole.get(0).cell()) + " to "
+        return "As the " + axis.words() + " went from "
+                + axis.value(whole.get(0).cell()) + " to "
                 + axis.value(whole.get(whole.size() - 1).cell()) + ", " + String.join("; ", clauses)
                 + (among > LINES_AT_MOST
                         ? " (the lowest and the highest of " + among + " lines)"
@@ -155,9 +156,7 @@ public final class CurveSentence {
                         : line.get(0).quantity().latency().isPresent()
                                 ? "lay among unanswered requests "
                                 : "was longer than a run ";
-        return (steady.isEmpty() ? "" : course(steady, axis, among) + ", and ")
-                + state
-                + where;
+        return (steady.isEmpty() ? "" : course(steady, axis, among) + ", and ") + state + where;
     }
 
     private static String values(List<Estimate> some, Factor axis) {
@@ -186,8 +185,7 @@ public final class CurveSentence {
         // The sentence has named both ends of the axis, so only a shorter line names its own.
         boolean whole = line.size() == axis.numbers().size();
         long picked = among * pairs(line);
-        Function<Estimate, String> at = one ->
-                one.text() + " at " + axis.value(one.cell());
+        Function<Estimate, String> at = one -> one.text() + " at " + axis.value(one.cell());
         String minimum = least.mean() < (1 - NEAR) * Math.min(first.mean(), last.mean())
                 ? " (its lowest mean was " + at.apply(least) + ")"
                 : "";
@@ -212,7 +210,8 @@ public final class CurveSentence {
             boolean toEnd = whole && end == line.size() - 1;
             return (knee == 0
                             ? verb + " from " + (whole ? first.text() : at.apply(first))
-                            : "stayed near " + first.text() + (whole ? "" : " from " + axis.value(first.cell())) + " up to "
+                            : "stayed near " + first.text()
+                                    + (whole ? "" : " from " + axis.value(first.cell())) + " up to "
                                     + axis.value(line.get(knee).cell()) + ", and then " + verb)
                     + " to " + (toEnd ? last.text() : at.apply(line.get(end)))
                     + (end < line.size() - 1 ? ", with no clear change after that" : "") + minimum;
@@ -222,7 +221,9 @@ public final class CurveSentence {
         if (line.stream()
                 .allMatch(one -> one.quantity().text(one.low()).equals(first.text())
                         && one.quantity().text(one.high()).equals(first.text()))) {
-            return whole ? "stayed at " + first.text() : "was " + first.text() + " at " + values(line, axis);
+            return whole
+                    ? "stayed at " + first.text()
+                    : "was " + first.text() + " at " + values(line, axis);
         }
         return "was " + at.apply(first) + " and " + at.apply(last)
                 + ", which these seeds cannot tell apart" + minimum;

@@ -63,7 +63,16 @@ public record Design(
     /** The design of the whole sweep. */
     public Design whole() {
         return new Design(
-                scenario, version, command, firstSeed, lastSeed, Part.WHOLE, cells, jars, inputs, story);
+                scenario,
+                version,
+                command,
+                firstSeed,
+                lastSeed,
+                Part.WHOLE,
+                cells,
+                jars,
+                inputs,
+                story);
     }
 
     /** The same design, which also names the jars of another part. Two builds of a jar seldom have one checksum. */

@@ -10,7 +10,8 @@ import java.util.Objects;
  * @param words a noun phrase without its article
  * @param numbers for each {@code path=value}, the value in the unit; empty unless all are different numbers
  */
-public record Factor(int index, String path, String words, String unit, Map<String, Double> numbers) {
+public record Factor(
+        int index, String path, String words, String unit, Map<String, Double> numbers) {
     public boolean isNumeric() {
         return !numbers.isEmpty();
     }

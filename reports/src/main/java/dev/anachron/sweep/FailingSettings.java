@@ -85,7 +85,8 @@ public final class FailingSettings {
     private static String names(Curve curve, String line, List<Estimate> some) {
         return curve.topic()
                 .axis()
-                .map(axis -> (line.isEmpty() ? "" : line + " at ") + axis.at( Enumerations.first(
+                .map(axis -> (line.isEmpty() ? "" : line + " at ")
+                        + axis.at(Enumerations.first(
                                 NAMES_AT_MOST,
                                 some.stream().map(one -> axis.value(one.cell())).toList())))
                 .orElseGet(() -> curve.name(some.get(0).cell()));

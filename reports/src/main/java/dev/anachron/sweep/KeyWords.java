@@ -25,7 +25,9 @@ public final class KeyWords {
     private static final List<Map.Entry<String, String>> MEASURES = List.of(
             Map.entry("stale-share", "share of stale reads"),
             Map.entry("lost-writes|elections", "number of $0 per run"),
-            Map.entry("aborts|wake-ups|.+-(reads|writes|updates|items|additions|claims|per-operation)", "number of $0"),
+            Map.entry(
+                    "aborts|wake-ups|.+-(reads|writes|updates|items|additions|claims|per-operation)",
+                    "number of $0"),
             Map.entry("requests (.+)", "number of $1 requests"),
             Map.entry("unavailable-for", "longest outage"),
             Map.entry("converged-after", "time to converge"),

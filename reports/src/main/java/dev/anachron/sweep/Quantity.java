@@ -5,7 +5,6 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.report.Limits;
-
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record Quantity(String name, @Nullable Measure measure, String label) {
     private static final Pattern MAXIMA = Pattern.compile(
             ".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
-
-    
 
     /** A percentile "of reads" counts those without an answer, whichever measure was named. */
     public static Quantity of(String name) {
@@ -73,7 +70,8 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return isChance()
                 ? "chance of breaking " + whole
                 : latency()
-                        .map(one -> one.statistic() + (one.reads() ? " read" : " write") + " latency")
+                        .map(one ->
+                                one.statistic() + (one.reads() ? " read" : " write") + " latency")
                         .orElseGet(() -> KeyWords.ofMeasure(whole));
     }
 

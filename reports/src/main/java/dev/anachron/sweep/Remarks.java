@@ -63,7 +63,12 @@ public final class Remarks {
                 .toList();
         // A store that answers nothing keeps every promise.
         if (tally.mean("requests.answered") != 0 || tally.mean("requests.offered") == 0) {
-            add("kept ", (models.isEmpty() ? tally.held() : strongest(models)).stream().limit(names).toList(), names, parts);
+            add(
+                    "kept ",
+                    (models.isEmpty() ? tally.held() : strongest(models))
+                            .stream().limit(names).toList(),
+                    names,
+                    parts);
         }
         return parts.isEmpty() ? "no promise tested" : String.join("; ", parts);
     }
@@ -95,8 +100,7 @@ public final class Remarks {
             caveats.add("measured" + inRuns(estimate.measured(), tally));
         }
         if (tally.vacuous().count() > 0 && !estimate.result().failures().areAll()) {
-            caveats.add(
-                    "little was tested" + inRuns(tally.vacuous().count(), tally));
+            caveats.add("little was tested" + inRuns(tally.vacuous().count(), tally));
         }
         FailureCount failures = estimate.result().failures();
         estimate.failure()

@@ -90,8 +90,9 @@ public record Summary(
                         && !complete.name().equals(name)
                         && came.outcome() == SearchOutcome.MET
                         && tally.failures(Quantity.of(name)).share() >= Remarks.NOTABLY_FAILED) {
-                    return Optional.of("But requests failed, which the expectation on the " + Quantity.of(name).words()
-                            + " leaves out. To count them, expect '" + complete.name() + "'.");
+                    return Optional.of("But requests failed, which the expectation on the "
+                            + Quantity.of(name).words() + " leaves out. To count them, expect '"
+                            + complete.name() + "'.");
                 }
             }
         }
@@ -146,7 +147,8 @@ public record Summary(
                     .filter(one -> one.cell().variant().equals(later.cell().variant()))
                     .filter(later::ranTheSame)
                     .findFirst()
-                    .ifPresent(one -> idle.put(curves.answer().name(later.cell()), curves.answer().name(one.cell())));
+                    .ifPresent(one -> idle.put(
+                            curves.answer().name(later.cell()), curves.answer().name(one.cell())));
         }
         return idle;
     }

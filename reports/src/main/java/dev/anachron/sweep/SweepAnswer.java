@@ -51,9 +51,11 @@ public final class SweepAnswer {
         Cell end = last(lines.values().iterator().next()).cell();
         return Optional.of(latency.topic()
                         .axis()
-                        .map(axis -> "With the " + axis.words() + " at " + axis.value(end) + ", the")
+                        .map(axis ->
+                                "With the " + axis.words() + " at " + axis.value(end) + ", the")
                         .orElse("The")
-                + " " + latency.quantity().words() + " and the " + staleness.quantity().words() + " were: "
+                + " " + latency.quantity().words() + " and the "
+                + staleness.quantity().words() + " were: "
                 + String.join("; ", prices) + ".");
     }
 

@@ -1,8 +1,9 @@
 package dev.anachron.sweep;
 
 import dev.anachron.check.SelectedMeasure;
-import java.util.Map;
+
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,11 +15,15 @@ import java.util.Optional;
  * @param labels the author's words for paths and measures
  */
 public record Topic(
-        String question, String about, List<String> also, boolean planned, List<Factor> factors, Map<String, String> labels) {
+        String question,
+        String about,
+        List<String> also,
+        boolean planned,
+        List<Factor> factors,
+        Map<String, String> labels) {
     public Quantity quantity(String name) {
         String ofAll = labels.getOrDefault(SelectedMeasure.wholeOf(name), "");
-        return Quantity.of(name)
-                .labelled(labels.getOrDefault(name, ofAll));
+        return Quantity.of(name).labelled(labels.getOrDefault(name, ofAll));
     }
 
     /** The setting on the x axis: the first one with numbers. */

@@ -1,8 +1,8 @@
 package dev.anachron.cli;
 
-import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_HEADER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_HEADER;
 
 import dev.anachron.cli.bench.BenchCommand;
 import dev.anachron.cli.check.CheckCommand;
@@ -160,7 +160,10 @@ final class Anachron {
         }
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
-        line.getHelpSectionMap().put(SECTION_KEY_HEADER, help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
+        line.getHelpSectionMap()
+                .put(
+                        SECTION_KEY_HEADER,
+                        help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
         return line.setExecutionStrategy(this::execute);
     }
 

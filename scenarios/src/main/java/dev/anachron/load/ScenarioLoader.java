@@ -1,6 +1,5 @@
 package dev.anachron.load;
 
-import dev.anachron.load.variant.AnotherSeed;
 import dev.anachron.load.document.KeyAdvice;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.document.ScenarioReader;
@@ -15,6 +14,7 @@ import dev.anachron.load.section.LessonValues;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.systems.Omissions;
 import dev.anachron.load.systems.SystemInPlace;
+import dev.anachron.load.variant.AnotherSeed;
 import dev.anachron.load.variant.InVariant;
 import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.Parameters;
@@ -237,7 +237,11 @@ public final class ScenarioLoader {
         for (Plan plan : head.plans()) {
             Problems ignored = new Problems();
             Setup setup = VariantContent.withoutNotices(
-                    ResolvedYaml.variant(root, plan, ignored), head.seed(), catalogues, ignored).setup();
+                            ResolvedYaml.variant(root, plan, ignored),
+                            head.seed(),
+                            catalogues,
+                            ignored)
+                    .setup();
             if (setup != null) {
                 setups.add(setup);
             }
@@ -389,7 +393,7 @@ public final class ScenarioLoader {
             Problems problems)
             throws InvalidScenarioException {
         boolean anotherSeed = head.sometimesSeed() != head.seed();
-VariantProblems found = new VariantProblems(problems, selected.size());
+        VariantProblems found = new VariantProblems(problems, selected.size());
         Variants variants = new Variants();
         long seed = head.seed();
         boolean lenient = head.lenient();
@@ -423,7 +427,11 @@ VariantProblems found = new VariantProblems(problems, selected.size());
                         plan.name(),
                         changed ? "" : story,
                         changes(plan),
-                        setup, anotherSeed ? AnotherSeed.expectations(content.expectations()) : content.expectations(), content.published(),
+                        setup,
+                        anotherSeed
+                                ? AnotherSeed.expectations(content.expectations())
+                                : content.expectations(),
+                        content.published(),
                         resolved.drawn(),
                         changed ? List.of() : content.captions(),
                         SystemInPlace.departures(tree, resolved.tree()),
@@ -495,10 +503,10 @@ VariantProblems found = new VariantProblems(problems, selected.size());
         changed = named(changed, source);
         Long seed = overrides.seed();
         if (seed != null || changed.value("seed") == null) {
-long written = seed == null ? ScenarioReader.SEED : seed;
-changed = changed.with(new Trees(Place.option("--seed")).entry("seed", written));
-}
-return AnotherSeed.marked(root, changed);
+            long written = seed == null ? ScenarioReader.SEED : seed;
+            changed = changed.with(new Trees(Place.option("--seed")).entry("seed", written));
+        }
+        return AnotherSeed.marked(root, changed);
     }
 
     /** The tree with a safe name, so that all results and searches that copy it agree on one. */

@@ -132,11 +132,20 @@ public final class SweepLoader {
         try {
             return ScenarioLoader.read(source, new Overrides(sets(combination, only), null, only));
         } catch (InvalidScenarioException e) {
-            List<String> values = combination.stream().filter(set -> varied.containsKey(SetOption.path(set))).toList();
-            List<Problem> anyway = problems(combination.stream().filter(set -> !values.contains(set)).toList(), only);
+            List<String> values = combination.stream()
+                    .filter(set -> varied.containsKey(SetOption.path(set)))
+                    .toList();
+            List<Problem> anyway = problems(
+                    combination.stream().filter(set -> !values.contains(set)).toList(), only);
             String with = " (when the sweep sets " + String.join(", ", values) + ")";
             throw new InvalidScenarioException(e.problems().stream()
-                    .map(one -> new Problem(shown(one.place()), one.text() + (anyway.contains(one) || shown(one.place()).line() == 0 ? "" : with)))
+                    .map(one -> new Problem(
+                            shown(one.place()),
+                            one.text()
+                                    + (anyway.contains(one)
+                                                    || shown(one.place()).line() == 0
+                                            ? ""
+                                            : with)))
                     .toList());
         }
     }

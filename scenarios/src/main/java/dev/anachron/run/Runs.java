@@ -88,8 +88,9 @@ public final class Runs {
         List<Simulated> simulated = simulate(scenario, simulator, progress);
         progress.judges();
         List<Simulated> runs = probed(simulated);
-        List<Judged> judged =
-                Judgement.check(runs).parallelStream().map(one -> StoryCauses.of(one, scenario)).toList();
+        List<Judged> judged = Judgement.check(runs).parallelStream()
+                .map(one -> StoryCauses.of(one, scenario))
+                .toList();
         List<Judged> variants = judged.stream().map(further).toList();
         progress.judged();
         return compose(scenario, variants, made);

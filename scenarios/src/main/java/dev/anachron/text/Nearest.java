@@ -1,7 +1,7 @@
 package dev.anachron.text;
 
-import java.util.Comparator;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -43,8 +43,12 @@ public final class Nearest {
             }
         }
         // Another number is another thing, not a typing error: n3 and n1, p90 and p50.
-        return nearest != null && !nearest.equals(written)
-                && nearest.replaceAll("[1-9][0-9]*", "1").equals(written.replaceAll("[1-9][0-9]*", "1")) ? null : nearest;
+        return nearest != null
+                        && !nearest.equals(written)
+                        && nearest.replaceAll("[1-9][0-9]*", "1")
+                                .equals(written.replaceAll("[1-9][0-9]*", "1"))
+                ? null
+                : nearest;
     }
 
     private static String letters(String words) {
@@ -72,12 +76,19 @@ public final class Nearest {
         if (!hint.isEmpty()) {
             return hint;
         }
-        long most = candidates.stream().mapToLong(one -> sharedWords(written, one)).max().orElse(0);
-        return most == 0 ? "; expected " + oneOf(candidates) : "; expected for example " + candidates.stream()
-                .filter(one -> sharedWords(written, one) == most)
-                .sorted(Comparator.comparingInt(one -> words(one).size()))
-                .limit(SHOWN)
-                .collect(Collectors.joining(", "));
+        long most = candidates.stream()
+                .mapToLong(one -> sharedWords(written, one))
+                .max()
+                .orElse(0);
+        return most == 0
+                ? "; expected " + oneOf(candidates)
+                : "; expected for example "
+                        + candidates.stream()
+                                .filter(one -> sharedWords(written, one) == most)
+                                .sorted(Comparator.comparingInt(
+                                        one -> words(one).size()))
+                                .limit(SHOWN)
+                                .collect(Collectors.joining(", "));
     }
 
     /** Whether messages show only some of these names. */
@@ -87,7 +98,9 @@ public final class Nearest {
 
     private static long sharedWords(String written, String candidate) {
         return words(written).stream()
-                .filter(word -> words(candidate).stream().anyMatch(other -> word.length() > 3 ? other.startsWith(word) : other.equals(word)))
+                .filter(word -> words(candidate).stream()
+                        .anyMatch(other ->
+                                word.length() > 3 ? other.startsWith(word) : other.equals(word)))
                 .count();
     }
 
@@ -98,7 +111,8 @@ public final class Nearest {
     /** {@code one of a, b}, with only the beginning of a long list. */
     public static String oneOf(List<String> candidates) {
         if (isLong(candidates)) {
-            return oneOf(candidates.subList(0, SHOWN)) + " and " + (candidates.size() - SHOWN) + " more";
+            return oneOf(candidates.subList(0, SHOWN)) + " and " + (candidates.size() - SHOWN)
+                    + " more";
         }
         return switch (candidates.size()) {
             case 0 -> "none";

@@ -1,10 +1,10 @@
 package dev.anachron.audit;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +17,11 @@ class CountsAgreeTest {
 
     @Test
     void aCountOutsideTheWindowSaysSo() {
-        assertThat(told("two-counts")).contains("% of reads stale").doesNotContain("old answers", "74 stale");
-        assertThat(told("two-counts", "--set", "about=stale-reads")).contains("stale reads in the whole run");
+        assertThat(told("two-counts"))
+                .contains("% of reads stale")
+                .doesNotContain("old answers", "74 stale");
+        assertThat(told("two-counts", "--set", "about=stale-reads"))
+                .contains("stale reads in the whole run");
     }
 
     @ParameterizedTest
@@ -32,7 +35,10 @@ class CountsAgreeTest {
 
     private String told(String scenario, String... more) {
         String file = "src/test/resources/dev/anachron/audit/stories/" + scenario + ".yaml";
-        return Ran.of(Stream.concat(Stream.of("run", file, "--no-report", "--out", out.toString()), Stream.of(more)).toArray(String[]::new))
+        return Ran.of(Stream.concat(
+                                Stream.of("run", file, "--no-report", "--out", out.toString()),
+                                Stream.of(more))
+                        .toArray(String[]::new))
                 .out()
                 .replaceAll("\\s+", " ");
     }

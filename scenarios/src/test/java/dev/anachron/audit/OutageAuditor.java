@@ -102,7 +102,10 @@ record OutageAuditor(Auditor auditor) {
                                 && slow.invokedNanos() == outage.fromNanos()
                                 && slow.returnedNanos() == outage.atNanos()))
                 && outage.lasted()
-                        == (outage.atNanos() >= auditor.trace.endNanos() && own.stream().noneMatch(one -> one.ok() && one.returnedNanos() >= outage.atNanos()))
+                        == (outage.atNanos() >= auditor.trace.endNanos()
+                                && own.stream()
+                                        .noneMatch(one -> one.ok()
+                                                && one.returnedNanos() >= outage.atNanos()))
                 && areWithin(outage.stretches(), outage.fromNanos(), outage.atNanos());
     }
 

@@ -144,7 +144,8 @@ class StoryCasesTest {
     void aMinorStepStaysOutOfTheAnswer(String scenario, String said, String unsaid) {
         String all = ran("run", scenario, "--no-report").out().strip();
         assertThat(all.replaceAll("\\s+", " ")).contains(said);
-        assertThat(all.substring(all.lastIndexOf("\n\n")).replaceAll("\\s+", " ")).doesNotContain(unsaid);
+        assertThat(all.substring(all.lastIndexOf("\n\n")).replaceAll("\\s+", " "))
+                .doesNotContain(unsaid);
     }
 
     @Test

@@ -119,18 +119,24 @@ class LookTest {
             Locator charts = opened.page().locator(".chart:visible");
             assertThat(charts.count()).isEqualTo(2);
             assertThat(charts.first().textContent()).contains("Staleness over time");
-            assertThat(charts.last().boundingBox().y).isLessThan(opened.in(1, ".tale").boundingBox().y);
+            assertThat(charts.last().boundingBox().y)
+                    .isLessThan(opened.in(1, ".tale").boundingBox().y);
 
             opened.page().setViewportSize(390, 664);
-            assertThat((List<?>) opened.page().evaluate(WORDS_IN_SIGHT)).hasSizeLessThanOrEqualTo(200);
-            assertThat(opened.page().locator(".kicker").boundingBox().height).as("one line").isLessThan(30);
+            assertThat((List<?>) opened.page().evaluate(WORDS_IN_SIGHT))
+                    .hasSizeLessThanOrEqualTo(200);
+            assertThat(opened.page().locator(".kicker").boundingBox().height)
+                    .as("one line")
+                    .isLessThan(30);
         }
     }
 
     @Test
     void aLinkOpensTheFoldThatHidesItsTarget(Screen screen) {
-        try (Opened opened = screen.open(screen.pages().dethroned(), "#comparison").ready()) {
-            assertThat(opened.page().locator("#comparison .chart").first().isVisible()).isTrue();
+        try (Opened opened =
+                screen.open(screen.pages().dethroned(), "#comparison").ready()) {
+            assertThat(opened.page().locator("#comparison .chart").first().isVisible())
+                    .isTrue();
             opened.page().evaluate("location.hash = '#variant-1-latency-distribution-title'");
             opened.settle();
             assertThat(opened.in(1, ".more .chart").first().isVisible()).isTrue();

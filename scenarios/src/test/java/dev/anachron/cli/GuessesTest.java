@@ -31,8 +31,12 @@ class GuessesTest {
     /** A small scenario in which these lines replace those with the same key. */
     private static String scenario(String... lines) {
         Map<String, String> byKey = new LinkedHashMap<>();
-        Stream.concat(Stream.of("duration: 2s", "cluster: { protocol: raft, nodes: 3 }",
-                "clients: [{ name: c, workload: register, rate: 5/s, sees: [n1, n3] }]"), Stream.of(lines))
+        Stream.concat(
+                        Stream.of(
+                                "duration: 2s",
+                                "cluster: { protocol: raft, nodes: 3 }",
+                                "clients: [{ name: c, workload: register, rate: 5/s, sees: [n1, n3] }]"),
+                        Stream.of(lines))
                 .forEach(line -> byKey.put(line.substring(0, line.indexOf(':')), line));
         return String.join("\n", byKey.values());
     }
@@ -82,20 +86,31 @@ class GuessesTest {
 
     @Test
     void theExamplesOfAllSectionsMakeAValidScenario() throws IOException {
-        String[] lines = ScenarioReader.DECLARED.stream().filter(key -> !key.example().isEmpty() && !key.name().equals(ScenarioReader.LENIENT))
-                .map(key -> key.name() + ": " + key.example()).toArray(String[]::new);
+        String[] lines = ScenarioReader.DECLARED.stream()
+                .filter(key ->
+                        !key.example().isEmpty() && !key.name().equals(ScenarioReader.LENIENT))
+                .map(key -> key.name() + ": " + key.example())
+                .toArray(String[]::new);
         assertThat(Ran.of("validate", file(lines)).out()).contains(": ok");
     }
 
     @Test
     void replayTakesAnyPartOfAResultOrSaysWhatToType() throws IOException {
-        Ran.of("run", file("variants: { five: { cluster.nodes: 5 } }"), "--no-report", "--out", at("out/1"));
+        Ran.of(
+                "run",
+                file("variants: { five: { cluster.nodes: 5 } }"),
+                "--no-report",
+                "--out",
+                at("out/1"));
         Files.writeString(folder.resolve("out/1/report.html"), "<html>");
         for (String part : List.of("report.html", "five", "five/scenario.yaml")) {
             assertThat(Ran.of("replay", at("out/1/" + part)).out()).contains("five: same");
         }
-        Files.copy(folder.resolve("out/1/result.json"), Files.createDirectory(folder.resolve("mail")).resolve("result.json"));
-        assertThat(Ran.of("replay", at("mail/result.json")).err()).contains("anachron run SCENARIO --seed 1");
+        Files.copy(
+                folder.resolve("out/1/result.json"),
+                Files.createDirectory(folder.resolve("mail")).resolve("result.json"));
+        assertThat(Ran.of("replay", at("mail/result.json")).err())
+                .contains("anachron run SCENARIO --seed 1");
         assertThat(Ran.of("replay", at("out")).err()).contains("anachron replay", at("out/1"));
         assertThat(Ran.of("replay", at("out/1/typo")).err()).contains("no such file");
         assertThat(Ran.of("replay", at("s.yaml")).err()).contains("type: anachron run");
@@ -103,18 +118,30 @@ class GuessesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'1000000/s, arrivals: open', true", "1000000/s, false", "'20/s, arrivals: open', false"})
-    void aRunThatCannotFitIsWarnedOfBeforeItBegins(String rate, boolean warned) throws InvalidScenarioException {
-        String text = scenario("duration: 3600s", "network: { latency: 20ms }", "clients: [{ name: c, workload: register, rate: " + rate + " }]");
+    @CsvSource({
+        "'1000000/s, arrivals: open', true",
+        "1000000/s, false",
+        "'20/s, arrivals: open', false"
+    })
+    void aRunThatCannotFitIsWarnedOfBeforeItBegins(String rate, boolean warned)
+            throws InvalidScenarioException {
+        String text = scenario(
+                "duration: 3600s",
+                "network: { latency: 20ms }",
+                "clients: [{ name: c, workload: register, rate: " + rate + " }]");
         StringWriter said = new StringWriter();
         PrintWriter writer = new PrintWriter(said);
-        new Headline(new Terminal(writer, writer, false), false).begins(ScenarioLoader.load(new Source("s.yaml", text), Overrides.NONE).scenario());
+        new Headline(new Terminal(writer, writer, false), false)
+                .begins(ScenarioLoader.load(new Source("s.yaml", text), Overrides.NONE)
+                        .scenario());
         assertThat(said.toString().contains("more memory")).isEqualTo(warned);
     }
 
     @Test
     void aSweepSaysItsSizeFirst() throws IOException {
-        assertThat(Ran.of("sweep", file(), "--seeds", "1..2", "--out", at("out")).err()).startsWith("sweeping 2 seeds with 1 run each, roughly 20 requests");
+        assertThat(Ran.of("sweep", file(), "--seeds", "1..2", "--out", at("out"))
+                        .err())
+                .startsWith("sweeping 2 seeds with 1 run each, roughly 20 requests");
     }
 
     @Test
@@ -125,7 +152,8 @@ class GuessesTest {
 
     @Test
     void helpBeginsWithThreeCommands() {
-        assertThat(Ran.of("help").out().lines().skip(1).limit(3)).allMatch(line -> line.startsWith("  anachron "));
+        assertThat(Ran.of("help").out().lines().skip(1).limit(3))
+                .allMatch(line -> line.startsWith("  anachron "));
         assertThat(Ran.of("help", "run").out()).startsWith("Usage:");
     }
 }

@@ -74,14 +74,16 @@ class GuidesTest {
     }
 
     @Test
-void theFirstRunOfTheReadmeDoesWhatItShows() throws Exception {
-String readme = Files.readString(Path.of("../README.md"));
-try (CommandProcess anachron = new CommandProcess(folder)) {
-assertThat(differences("README.md", readme.substring(0, readme.indexOf("```sh")), anachron)).isEmpty();
-}
-}
+    void theFirstRunOfTheReadmeDoesWhatItShows() throws Exception {
+        String readme = Files.readString(Path.of("../README.md"));
+        try (CommandProcess anachron = new CommandProcess(folder)) {
+            assertThat(differences(
+                            "README.md", readme.substring(0, readme.indexOf("```sh")), anachron))
+                    .isEmpty();
+        }
+    }
 
-@Test
+    @Test
     void aWrongGuideIsNoticed() throws Exception {
         String page = """
                 Try `anachron show nothing`.

@@ -72,11 +72,15 @@ class KnobsTest {
 
     @Test
     void theWayOfStrongReadsIsOfferedOnlyIfAVariantHasSome() throws InvalidScenarioException {
-        String yaml = PLAIN.replace("workload: register,",
+        String yaml = PLAIN.replace(
+                "workload: register,",
                 "workload: { register: { reads: 0% } }, rate: 5/s }, { name: c2, workload: register, consistency: eventual,");
-        assertThat(knobs(yaml)).extracting(Knob::path).containsExactly("faults.2.for", "network.latency");
+        assertThat(knobs(yaml))
+                .extracting(Knob::path)
+                .containsExactly("faults.2.for", "network.latency");
         assertThat(knobs(yaml + "variants: { strong: { clients.c2.consistency: strong } }"))
-                .extracting(Knob::path).contains("cluster.settings.reads");
+                .extracting(Knob::path)
+                .contains("cluster.settings.reads");
     }
 
     /** A scenario whose variants read in different ways has a choice of them already. */

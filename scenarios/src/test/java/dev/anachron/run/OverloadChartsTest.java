@@ -1,23 +1,25 @@
 package dev.anachron.run;
 
-import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
-import dev.anachron.picture.figure.Figure;
-import dev.anachron.text.Resources;
-import dev.anachron.page.PageView;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.anachron.report.Report;
-import dev.anachron.page.VariantView;
-import dev.anachron.picture.render.Svg;
-import dev.anachron.picture.view.chart.staleness.StalenessChart;
-import org.junit.jupiter.api.Test;
+
 import dev.anachron.load.Source;
 import dev.anachron.page.ChartOrder;
+import dev.anachron.page.PageView;
+import dev.anachron.page.VariantView;
 import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
+import dev.anachron.picture.view.chart.staleness.StalenessChart;
+import dev.anachron.report.Report;
+import dev.anachron.text.Resources;
+import org.junit.jupiter.api.Test;
 
 /** Charts and cards do not flatter a variant that leaves requests without an answer. */
 class OverloadChartsTest {
-    private static final String STORM = Resources.text(OverloadChartsTest.class, "/charts/retry-storm.yaml");
+    private static final String STORM =
+            Resources.text(OverloadChartsTest.class, "/charts/retry-storm.yaml");
     private static final String MEDIAN = STORM.replace("read.p99", "read.p50");
 
     private static Report report(String yaml) throws Exception {
@@ -40,7 +42,9 @@ class OverloadChartsTest {
     @Test
     void aQuestionAboutTheTailGetsItsBarsOnOneScale() throws Exception {
         Figure figure = timeSpent(STORM);
-        assertThat(figure.title()).startsWith("The slowest 1% of answered reads spend").contains("queues in eager");
+        assertThat(figure.title())
+                .startsWith("The slowest 1% of answered reads spend")
+                .contains("queues in eager");
         assertThat(figure.x().label()).isEqualTo("latency");
         assertThat(length(figure, 0)).isBetween(955.0, 957.0);
         assertThat(length(figure, 1)).isBetween(408.0, 410.0);
@@ -66,10 +70,14 @@ class OverloadChartsTest {
 
     @Test
     void aPageAboutLatencyBeginsWithAllRequestsOfAnOpenClient() throws Exception {
-        PageView page = PageView.of(report(Resources.text(OverloadChartsTest.class, "/dev/anachron/latency/raft-overload.yaml")));
+        PageView page = PageView.of(report(Resources.text(
+                OverloadChartsTest.class, "/dev/anachron/latency/raft-overload.yaml")));
         VariantView variant = page.variants().get(0);
         assertThat(ChartOrder.stalenessFirst(page)).isFalse();
-        assertThat(ChartOrder.open(variant, false).get(0).figure().subtitle()).contains("776 writes", "350 got no answer");
-        assertThat(variant.glance().bare()).as("ticks that merge into a long bar").containsPattern("class=\"told\" d=\"[^\"]*h1\\d\\d");
+        assertThat(ChartOrder.open(variant, false).get(0).figure().subtitle())
+                .contains("776 writes", "350 got no answer");
+        assertThat(variant.glance().bare())
+                .as("ticks that merge into a long bar")
+                .containsPattern("class=\"told\" d=\"[^\"]*h1\\d\\d");
     }
 }

@@ -1,10 +1,10 @@
 package dev.anachron.run;
 
-import java.util.stream.Stream;
-import dev.anachron.cli.Ran;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +39,8 @@ class ReasonFirstTest {
         String file = "src/test/resources/dev/anachron/answers/" + name + ".yaml";
         String all = Ran.of("run", file, "--no-report", "--out", out.toString()).out();
         assertThat(all.replaceAll("\\s+", " ")).contains(said).doesNotContain(unsaid);
-        assertThat(Stream.of(all.split("\n\n", -1)).map(one -> one.replaceAll("\\s+", " ").strip()))
+        assertThat(Stream.of(all.split("\n\n", -1))
+                        .map(one -> one.replaceAll("\\s+", " ").strip()))
                 .filteredOn(paragraph -> paragraph.startsWith(beginning))
                 .as(all)
                 .last()

@@ -1,8 +1,8 @@
 package dev.anachron.check;
 
-import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.ShownLatency;
 
@@ -25,7 +25,12 @@ public final class MeasureSentences {
     public static String withAmount(String measure, double value, String amount) {
         String whole = SelectedMeasure.wholeOf(measure);
         return OperationLatency.named(measure)
-                        .map(one -> took(one.reads() ? "read" : "write", one.percentile() == null ? "mean" : one.percentile().text(), amount))
+                        .map(one -> took(
+                                one.reads() ? "read" : "write",
+                                one.percentile() == null
+                                        ? "mean"
+                                        : one.percentile().text(),
+                                amount))
                         .orElseGet(() -> clause(whole, value, amount))
                 + SelectedMeasure.suffix(measure);
     }
@@ -156,7 +161,9 @@ public final class MeasureSentences {
                     case "longest-queue" ->
                         "the longest queue at a node had " + Counts.of(count, "request");
                     case "lost-additions" ->
-                        count == 0 ? "no acknowledged addition was missing in the last read" : "the counter was " + count + " too low in the last read";
+                        count == 0
+                                ? "no acknowledged addition was missing in the last read"
+                                : "the counter was " + count + " too low in the last read";
                     case "lost-items" ->
                         some(count, "acknowledged item") + was + "missing in the last read";
                     case "lost-updates" -> some(count, "update") + " under a lock" + was + "lost";

@@ -312,7 +312,7 @@ public final class Client implements Node {
                 invoke(command, settings.levels().of(command), true, null, out);
             } else if (atRate && (pool == null || !pool.send(command))) {
                 workload.skipped(command);
-context.log().skipped(settings.id(), command);
+                context.log().skipped(settings.id(), command);
             }
         }
         if (atRate) {

@@ -1,7 +1,7 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.Measurement;
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Measurement;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 

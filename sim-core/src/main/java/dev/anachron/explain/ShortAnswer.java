@@ -216,7 +216,8 @@ public final class ShortAnswer {
         }
         if (steps.has(OutageClaim.Candidacies.class) && steps.has(Path.Refused.class)) {
             Stream<Path.Refused> votes = steps.all(Path.Refused.class);
-            return Stream.<Claim>concat(steps.all(OutageClaim.Candidacies.class), votes).toList();
+            return Stream.<Claim>concat(steps.all(OutageClaim.Candidacies.class), votes)
+                    .toList();
         }
         Interval time = stretches.get(0).time();
         Stream<OutageClaim.TimedOut> late = steps.all(OutageClaim.TimedOut.class)

@@ -74,9 +74,9 @@ public record Expectation(String subject, Demand demand, Sense sense, Written wr
         ALWAYS,
         /** Some seeds, including the scenario's own. */
         SOMETIMES,
-/** Some seeds, but this run has another one than the scenario. */
-WITH_ANOTHER_SEED
-}
+        /** Some seeds, but this run has another one than the scenario. */
+        WITH_ANOTHER_SEED
+    }
 
     /** The forms of a demand. */
     public sealed interface Demand {

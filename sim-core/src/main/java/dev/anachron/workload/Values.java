@@ -29,9 +29,11 @@ public final class Values {
     }
 
     /** The latest number was not written after all. */
-public void takeBackNumber() { numbers--; }
+    public void takeBackNumber() {
+        numbers--;
+    }
 
-/** {@code milk}, {@code eggs}, …, and after the last one {@code milk2}. */
+    /** {@code milk}, {@code eggs}, …, and after the last one {@code milk2}. */
     public Value nextGrocery() {
         int round = groceries / GROCERIES.size() + 1;
         String name = GROCERIES.get(groceries++ % GROCERIES.size());

@@ -15,7 +15,8 @@ public final class Aligned {
     public static List<Figure> of(List<Figure> all) {
         List<Figure> figures = inOneUnit(all);
         List<Axis> x = axes(figures.stream().map(Figure::x).toList());
-        List<Axis> y = axes(figures.stream().map(figure -> figure.y().withUsualTicks()).toList());
+        List<Axis> y =
+                axes(figures.stream().map(figure -> figure.y().withUsualTicks()).toList());
         List<Figure> aligned = new ArrayList<>();
         for (Figure figure : figures) {
             int i = aligned.size();

@@ -1,17 +1,18 @@
 package dev.anachron.cli.result;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.anachron.result.ResultFiles;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
-import dev.anachron.result.DamagedResultException;
-import dev.anachron.result.StoredResult;
-import java.util.List;
-import dev.anachron.result.SweepFolder;
-import java.nio.file.Path;
-import dev.anachron.run.Shell;
 import dev.anachron.library.Library;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.ResultFiles;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.SweepFolder;
+import dev.anachron.run.Shell;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the result that a path is a part of, or else a command that repeats the run. */
 final class ResultSearch {
@@ -31,8 +32,10 @@ final class ResultSearch {
             stored = StoredResult.read(around(given));
         }
         if (!Files.exists(stored.scenarioFile())) {
-            throw new DamagedResultException(stored.scenarioFile() + ": there is no such file; 'replay' needs it beside "
-                    + ResultFiles.RESULT + ". If you have the scenario, type: anachron run SCENARIO --seed " + stored.seed());
+            throw new DamagedResultException(stored.scenarioFile()
+                    + ": there is no such file; 'replay' needs it beside " + ResultFiles.RESULT
+                    + ". If you have the scenario, type: anachron run SCENARIO --seed "
+                    + stored.seed());
         }
         return stored;
     }
@@ -44,8 +47,9 @@ final class ResultSearch {
                 return folder;
             }
             if (Files.exists(folder.resolve(SweepFolder.LINES))) {
-                throw new DamagedResultException(folder + " is a sweep; expected the result of a run. "
-                        + SweepFolder.LINES + " there has the command that repeats each run");
+                throw new DamagedResultException(
+                        folder + " is a sweep; expected the result of a run. " + SweepFolder.LINES
+                                + " there has the command that repeats each run");
             }
             folder = folder.resolve("..").normalize();
         }
@@ -57,14 +61,19 @@ final class ResultSearch {
         boolean catalogued = new Library().names().contains(name);
         List<Path> results = resultsIn(catalogued ? Path.of("out", name) : given);
         if (!results.isEmpty()) {
-            return "is no result folder; type for example: anachron replay " + Shell.quoted(results.get(0).toString());
+            return "is no result folder; type for example: anachron replay "
+                    + Shell.quoted(results.get(0).toString());
         }
-        Path scenario = Files.isDirectory(given) && !catalogued ? given.resolve(ResultFiles.SCENARIO) : given;
+        Path scenario = Files.isDirectory(given) && !catalogued
+                ? given.resolve(ResultFiles.SCENARIO)
+                : given;
         if (catalogued || (Files.exists(scenario) && scenario.toString().matches(".*\\.ya?ml"))) {
-            return "is a scenario without a result. The same seed gives the same run, so type: anachron run " + Shell.quoted(scenario.toString());
+            return "is a scenario without a result. The same seed gives the same run, so type: anachron run "
+                    + Shell.quoted(scenario.toString());
         }
         return (Files.exists(given) ? "is in no result folder" : "there is no such file")
-                + "; type 'anachron replay out/SCENARIO/SEED', or 'anachron run' with a result's " + ResultFiles.SCENARIO;
+                + "; type 'anachron replay out/SCENARIO/SEED', or 'anachron run' with a result's "
+                + ResultFiles.SCENARIO;
     }
 
     private static List<Path> resultsIn(Path folder) {

@@ -215,7 +215,7 @@ public final class RunCommand extends Subcommand {
             terminal().out().print(ResultJson.text(report));
         } else {
             terminal().out().println("Result: " + folder);
-ChartPaths.lines(folder).forEach(terminal().out()::println);
+            ChartPaths.lines(folder).forEach(terminal().out()::println);
         }
         present(folder.resolve("report.html"));
         summary.ifPresent(ShortTranscript::printAnswer);

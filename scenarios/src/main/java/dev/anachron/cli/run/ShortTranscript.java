@@ -1,8 +1,5 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.scenario.Expectation;
-import java.util.HashSet;
-import java.util.Set;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
@@ -17,10 +14,13 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
+import dev.anachron.scenario.Expectation;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Prints the story of the main variant, all surprises, a row for each variant, and the answer. */
 final class ShortTranscript {
@@ -30,8 +30,8 @@ final class ShortTranscript {
     private final Layout layout;
     private final Transcript parts;
 
-/** The topics whose advice is the same for all variants, and has been printed. */
-private final Set<String> told = new HashSet<>();
+    /** The topics whose advice is the same for all variants, and has been printed. */
+    private final Set<String> told = new HashSet<>();
 
     ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
@@ -49,10 +49,13 @@ private final Set<String> told = new HashSet<>();
         printTable();
         layout.line(parts.conclusion(report) + " "
                 + terminal.faint("--details shows all verdicts and stories."));
-if (report.variants().stream().flatMap(one -> one.expectations().stream()).anyMatch(one -> one.refuted() && one.expectation().demand() instanceof Expectation.Violated)) {
-layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");
-}
-}
+        if (report.variants().stream()
+                .flatMap(one -> one.expectations().stream())
+                .anyMatch(one -> one.refuted()
+                        && one.expectation().demand() instanceof Expectation.Violated)) {
+            layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");
+        }
+    }
 
     /** Prints the same, with all verdicts and stories of all variants. */
     void printDetails() {
@@ -66,7 +69,9 @@ layout.line("For the usual reasons, see 'My violation did not happen' in the man
         layout.line("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
-                terminal.faint("variant"), terminal.faint("result"), terminal.faint("main violation")));
+                terminal.faint("variant"),
+                terminal.faint("result"),
+                terminal.faint("main violation")));
         report.variants().forEach(judged -> rows.add(row(judged)));
         layout.table(rows);
         layout.line("");
@@ -88,7 +93,9 @@ layout.line("For the usual reasons, see 'My violation did not happen' in the man
         boolean met = !judged.refuted();
         Optional<Story> story = main && met ? summary.story(judged) : Optional.empty();
         boolean steps = main && met && story.isEmpty() && !Steps.of(judged).isEmpty();
-        List<Transcript.Field> remarks = parts.remarks(judged).stream().filter(one -> !one.name().equals(LoadNotices.SKIPPED) || told.add(one.name())).toList();
+        List<Transcript.Field> remarks = parts.remarks(judged).stream()
+                .filter(one -> !one.name().equals(LoadNotices.SKIPPED) || told.add(one.name()))
+                .toList();
         if (met && story.isEmpty() && !steps && remarks.isEmpty()) {
             return;
         }
@@ -127,6 +134,5 @@ layout.line("For the usual reasons, see 'My violation did not happen' in the man
             return open == 0 ? "none" : terminal.doubtful(open + " undecided");
         }
         return judged.shown().map(Finding::checker).filter(broken::contains).orElse(broken.get(0));
-        
     }
 }

@@ -409,8 +409,12 @@ public final class Transcript {
                         .filter(one -> one.met() && judged.idle(one))
                         .count())
                 .sum();
-        long open = report.variants().stream().flatMap(judged -> judged.expectations().stream()).filter(one -> !one.met() && !one.refuted()).count();
-String count = (met - untested) + " of " + all + " expectations met" + (open == 0 ? "" : ", " + open + " expected only with some seeds")
+        long open = report.variants().stream()
+                .flatMap(judged -> judged.expectations().stream())
+                .filter(one -> !one.met() && !one.refuted())
+                .count();
+        String count = (met - untested) + " of " + all + " expectations met"
+                + (open == 0 ? "" : ", " + open + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");
         return switch (Judgement.outcome(report)) {
             case MET -> terminal.good(count) + ".";

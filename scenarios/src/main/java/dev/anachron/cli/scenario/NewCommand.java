@@ -46,7 +46,10 @@ public final class NewCommand extends Subcommand {
             """;
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z][a-z0-9]*)*");
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol; a name alone makes a scenario.")
+    @Parameters(
+            index = "0",
+            paramLabel = "KIND",
+            description = "scenario or protocol; a name alone makes a scenario.")
     String kind;
 
     @Parameters(

@@ -1,14 +1,12 @@
 package dev.anachron.cli.search;
 
-import java.util.function.Supplier;
-import dev.anachron.scenario.Setup;
-import dev.anachron.cli.terminal.RunSize;
-import java.util.DoubleSummaryStatistics;
 import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.cli.terminal.RunSize;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.SweepFolder;
+import dev.anachron.scenario.Setup;
 import dev.anachron.search.sweep.Sweep;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Summary;
@@ -16,8 +14,10 @@ import dev.anachron.sweep.SweepAnswer;
 import dev.anachron.sweep.Tally;
 
 import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /**
  * Shows the progress of a sweep: a bar with its rate and the remaining time on a terminal,
@@ -42,10 +42,14 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
     /** Says how much is left to run. */
     void begins(List<Setup> cells, long finishedSeeds, boolean mayStopEarly) {
         long seeds = design.seeds() - finishedSeeds;
-        DoubleSummaryStatistics requests = cells.stream().mapToDouble(RunSize::requests).summaryStatistics();
+        DoubleSummaryStatistics requests =
+                cells.stream().mapToDouble(RunSize::requests).summaryStatistics();
         if (seeds > 0) {
-            terminal.remark("sweeping " + (mayStopEarly ? "up to " : "") + Counts.of(seeds, "seed") + " with " + Counts.of(cells.size(), "run")
-                    + " each" + (requests.getSum() > 1 ? ", " + RunSize.text(requests.getSum() * (double) seeds) + " in all" : ""));
+            terminal.remark("sweeping " + (mayStopEarly ? "up to " : "") + Counts.of(seeds, "seed")
+                    + " with " + Counts.of(cells.size(), "run") + " each"
+                    + (requests.getSum() > 1
+                            ? ", " + RunSize.text(requests.getSum() * (double) seeds) + " in all"
+                            : ""));
             RunSize.warn(requests.getMax(), terminal);
         }
     }
@@ -53,7 +57,8 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
     @Override
     public synchronized void partlyDone(long seeds, int runs) {
         if (!interrupted && done == 0) {
-            Supplier<String> text = () -> runs + "/" + design.cells().size() + " runs of the first seed";
+            Supplier<String> text =
+                    () -> runs + "/" + design.cells().size() + " runs of the first seed";
             line.update(seeds, design.seeds(), text, text);
         }
     }

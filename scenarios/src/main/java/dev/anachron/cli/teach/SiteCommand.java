@@ -129,7 +129,9 @@ public final class SiteCommand extends Subcommand {
             if (courseOnly && address.isEmpty()) {
                 site.omitPreviews();
             }
-            terminal().remark("writing " + Counts.of(parts.size(), "scenario") + ", " + Counts.of(experiments.size(), "experiment") + " and the manual");
+            terminal()
+                    .remark("writing " + Counts.of(parts.size(), "scenario") + ", "
+                            + Counts.of(experiments.size(), "experiment") + " and the manual");
             List<Site.Written> pages = write(site, parts, practices);
             for (ChallengePage page : map.challenges()) {
                 site.writing(page.part(Version.text()), page.file()).call();
@@ -137,7 +139,9 @@ public final class SiteCommand extends Subcommand {
             int begun = 0;
             for (var experiment : experiments.entrySet()) {
                 begun++;
-                terminal().remark("sweeping " + experiment.getKey() + " (" + begun + " of " + experiments.size() + ")");
+                terminal()
+                        .remark("sweeping " + experiment.getKey() + " (" + begun + " of "
+                                + experiments.size() + ")");
                 site.write(experiment.getKey(), experiment.getValue());
             }
             List<Judgement.Outcome> outcomes =

@@ -43,7 +43,11 @@ public final class Headline implements Progress {
     @Override
     public void begins(Scenario scenario) {
         notices.forEach(terminal.err()::println);
-        RunSize.warn(scenario.variants().stream().mapToDouble(one -> RunSize.requests(one.setup())).sum(), terminal);
+        RunSize.warn(
+                scenario.variants().stream()
+                        .mapToDouble(one -> RunSize.requests(one.setup()))
+                        .sum(),
+                terminal);
         if (heading) {
             terminal.out()
                     .println(terminal.bold(scenario.name()) + " · seed " + scenario.seed()

@@ -1,9 +1,10 @@
 package dev.anachron.cli.terminal;
 
-import dev.anachron.client.ClientSettings;
-import java.util.Locale;
 import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Setup;
+
+import java.util.Locale;
 
 /** Estimates the size of runs before they begin. It refuses none, since busy clients skip requests. */
 public final class RunSize {
@@ -18,9 +19,13 @@ public final class RunSize {
         double requests = setup.script().size();
         for (Setup.ClientPlan plan : setup.clients()) {
             ClientSettings client = plan.settings();
-            long nanos = Math.max(0, Math.min(setup.durationNanos(), client.active().untilNanos()) - client.active().fromNanos());
+            long nanos = Math.max(
+                    0,
+                    Math.min(setup.durationNanos(), client.active().untilNanos())
+                            - client.active().fromNanos());
             if (client.pace() instanceof ClientSettings.Pace.Rate rate) {
-                boolean waits = client.insistence().waits() && !client.insistence().open();
+                boolean waits =
+                        client.insistence().waits() && !client.insistence().open();
                 requests += nanos / (SimTime.SECOND / rate.perSecond() + (waits ? tripNanos : 0));
             } else if (client.pace() instanceof ClientSettings.Pace.Think think) {
                 requests += nanos / (think.nanos() + tripNanos);
@@ -32,14 +37,17 @@ public final class RunSize {
     /** With one significant digit, as befits an estimate. */
     public static String text(double requests) {
         double unit = Math.pow(10, Math.floor(Math.log10(Math.max(1, requests))));
-        return String.format(Locale.ROOT, "roughly %,.0f requests", Math.rint(requests / unit) * unit);
+        return String.format(
+                Locale.ROOT, "roughly %,.0f requests", Math.rint(requests / unit) * unit);
     }
 
     /** Warns if the memory cannot hold this many requests at once. */
     public static void warn(double requests, Terminal terminal) {
         if (requests * BYTES_PER_REQUEST > (double) Runtime.getRuntime().maxMemory()) {
-            terminal.remark("anachron: warning: " + text(requests) + " will probably need " + Terminal.tooMuchMemory()
-                    + "; lower 'duration' or 'rate', or give Java more with ANACHRON_JAVA_OPTS=-Xmx…");
+            terminal.remark(
+                    "anachron: warning: " + text(requests) + " will probably need "
+                            + Terminal.tooMuchMemory()
+                            + "; lower 'duration' or 'rate', or give Java more with ANACHRON_JAVA_OPTS=-Xmx…");
         }
     }
 }

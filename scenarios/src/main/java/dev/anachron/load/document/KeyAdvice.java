@@ -1,27 +1,28 @@
 package dev.anachron.load.document;
 
-import dev.anachron.load.section.LatencyReader;
-import java.util.stream.Stream;
-import dev.anachron.load.section.ToldReader;
-import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.section.FinalReadsReader;
-import java.util.List;
-import dev.anachron.load.systems.ConsistencyKeys;
-import java.util.Optional;
+import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.section.MeasureReader;
-import dev.anachron.text.Nearest;
-import java.util.ArrayList;
+import dev.anachron.load.section.ToldReader;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemInPlace;
-import dev.anachron.text.Place;
-import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Mistake;
+import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Key;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells from the declared keys where a misplaced key belongs, and what a value of the wrong shape should look like. */
 public final class KeyAdvice {
@@ -29,7 +30,8 @@ public final class KeyAdvice {
     private static final int MOST_PLACES = 2;
 
     /** Their keys have common names, but are hardly meant in another section. */
-    private static final List<String> SPECIAL = List.of("nemesis", KnobsReader.KEY, ToldReader.QUESTIONS, FinalReadsReader.KEY);
+    private static final List<String> SPECIAL =
+            List.of("nemesis", KnobsReader.KEY, ToldReader.QUESTIONS, FinalReadsReader.KEY);
 
     private final Catalogues catalogues;
     private final List<Written> written = new ArrayList<>();
@@ -40,15 +42,20 @@ public final class KeyAdvice {
 
     private record Declared(List<String> section, Key key) {
         boolean is(Written one) {
-            return section.equals(one.section()) && key.name().equals(one.entry().key());
+            return section.equals(one.section())
+                    && key.name().equals(one.entry().key());
         }
 
         String example() {
-            return key.example().isEmpty() ? "" : ", for example " + key.name() + ": " + key.example();
+            return key.example().isEmpty()
+                    ? ""
+                    : ", for example " + key.name() + ": " + key.example();
         }
 
         String place() {
-            return (section.isEmpty() ? "at the top level" : "under '" + String.join(".", section) + "'")
+            return (section.isEmpty()
+                            ? "at the top level"
+                            : "under '" + String.join(".", section) + "'")
                     + example();
         }
     }
@@ -69,9 +76,12 @@ public final class KeyAdvice {
     private Optional<String> advice(Mistake mistake) {
         for (Written one : written) {
             if (mistake instanceof Mistake.UnknownKey key && key.entry().equals(one.entry())) {
-                return misplaced(one, key.possible()).map(text -> "unknown key " + Text.quoted(one.entry().key()) + " here; " + text);
+                return misplaced(one, key.possible())
+                        .map(text ->
+                                "unknown key " + Text.quoted(one.entry().key()) + " here; " + text);
             }
-            if (mistake instanceof Mistake.WrongShape shape && shape.value().equals(one.entry().value())) {
+            if (mistake instanceof Mistake.WrongShape shape
+                    && shape.value().equals(one.entry().value())) {
                 return misshapen(one, shape.expected());
             }
         }
@@ -80,64 +90,101 @@ public final class KeyAdvice {
 
     private Optional<String> misshapen(Written one, String expected) {
         Tree value = one.entry().value();
-        String text = Text.quoted(one.entry().key()) + " is " + value.kind() + "; expected " + expected;
-        String about = one.entry().key().equals(MeasureReader.KEY) ? "; the name of a measure belongs under 'about'" : "";
+        String text =
+                Text.quoted(one.entry().key()) + " is " + value.kind() + "; expected " + expected;
+        String about = one.entry().key().equals(MeasureReader.KEY)
+                ? "; the name of a measure belongs under 'about'"
+                : "";
         return declared.stream()
-                .filter(key -> key.is(one) && (!key.example().isEmpty() || key.key().value() instanceof Syntax.Single))
+                .filter(key -> key.is(one)
+                        && (!key.example().isEmpty() || key.key().value() instanceof Syntax.Single))
                 .findFirst()
-                .map(key -> text + (key.example().isEmpty() ? ". " + key.key().meaning() : key.example() + about));
+                .map(key -> text
+                        + (key.example().isEmpty()
+                                ? ". " + key.key().meaning()
+                                : key.example() + about));
     }
 
     private Optional<String> misplaced(Written one, List<String> possible) {
         String name = one.entry().key();
         String hint = Nearest.hint(name, possible);
         if (one.section().equals(List.of("clients", ConsistencyKeys.KEY)) && hint.isEmpty()) {
-            return Optional.of("expected " + Nearest.oneOf(possible) + "; only a script can choose a level per object, for example"
+            return Optional.of("expected " + Nearest.oneOf(possible)
+                    + "; only a script can choose a level per object, for example"
                     + " script: [{ at: 1s, client: c, read: x, consistency: eventual }]");
         }
         String value = Tree.textOf(one.entry().value());
         if (possible.contains(value) && hint.isEmpty() && isAction(one.section())) {
-            return Optional.of("'" + value + "' is itself a key" + declared.stream()
-                    .filter(key -> below(key.section(), key.key().name()).equals(one.section()))
-                    .findFirst().map(Declared::example).orElse(""));
+            return Optional.of("'" + value + "' is itself a key"
+                    + declared.stream()
+                            .filter(key ->
+                                    below(key.section(), key.key().name()).equals(one.section()))
+                            .findFirst()
+                            .map(Declared::example)
+                            .orElse(""));
         }
-        return places(one, name).map(text -> "it belongs " + text + hint)
-                .or(() -> places(one, name + "s").filter(text -> hint.isEmpty()).map(text -> "'" + name + "s' belongs " + text))
-                .or(() -> hint.isEmpty() && name.matches("\\p{L}[\\w-]*") ? insteadOf(one, possible) : Optional.empty());
+        return places(one, name)
+                .map(text -> "it belongs " + text + hint)
+                .or(() -> places(one, name + "s")
+                        .filter(text -> hint.isEmpty())
+                        .map(text -> "'" + name + "s' belongs " + text))
+                .or(() -> hint.isEmpty() && name.matches("\\p{L}[\\w-]*")
+                        ? insteadOf(one, possible)
+                        : Optional.empty());
     }
 
     /** For a key that exists nowhere, the settings or the example that its author may be looking for. */
     private Optional<String> insteadOf(Written one, List<String> possible) {
         if (possible.equals(Key.names(LatencyReader.DECLARED))) {
-            return Optional.of("expected " + Nearest.oneOf(possible) + ", for example { uniform: 1ms..3ms }");
+            return Optional.of(
+                    "expected " + Nearest.oneOf(possible) + ", for example { uniform: 1ms..3ms }");
         }
-        List<String> settings = declared.stream().filter(key -> key.section().equals(below(one.section(), "settings")))
-                .map(key -> key.key().name()).distinct().toList();
-        return settings.isEmpty() ? Optional.empty()
-                : Optional.of("expected for example " + String.join(", ", possible.stream().limit(3).toList()) + ", or under 'settings' " + Nearest.oneOf(settings) + Problems.SEE_REFERENCE);
+        List<String> settings = declared.stream()
+                .filter(key -> key.section().equals(below(one.section(), "settings")))
+                .map(key -> key.key().name())
+                .distinct()
+                .toList();
+        return settings.isEmpty()
+                ? Optional.empty()
+                : Optional.of("expected for example "
+                        + String.join(", ", possible.stream().limit(3).toList())
+                        + ", or under 'settings' " + Nearest.oneOf(settings)
+                        + Problems.SEE_REFERENCE);
     }
 
     /** The nearest places that take this key and do not have it yet. */
     private Optional<String> places(Written one, String name) {
         List<Declared> fitting = declared.stream()
-                .filter(key -> key.key().name().equals(name) && isPlausible(key, one) && written.stream().noneMatch(key::is))
+                .filter(key -> key.key().name().equals(name)
+                        && isPlausible(key, one)
+                        && written.stream().noneMatch(key::is))
                 .toList();
         int nearest = fitting.stream().mapToInt(key -> shared(key, one)).max().orElse(0);
-        List<String> places = fitting.stream().filter(key -> shared(key, one) == nearest).map(Declared::place).distinct().toList();
-        return places.isEmpty() || places.size() > MOST_PLACES ? Optional.empty() : Optional.of(String.join("; or ", places));
+        List<String> places = fitting.stream()
+                .filter(key -> shared(key, one) == nearest)
+                .map(Declared::place)
+                .distinct()
+                .toList();
+        return places.isEmpty() || places.size() > MOST_PLACES
+                ? Optional.empty()
+                : Optional.of(String.join("; or ", places));
     }
 
     private static boolean isPlausible(Declared key, Written one) {
         List<String> section = key.section();
-        if (section.equals(one.section()) || (key.key().value() instanceof Syntax.Single single && single.only()
-                && !single.words().contains(Tree.textOf(one.entry().value())))) {
+        if (section.equals(one.section())
+                || (key.key().value() instanceof Syntax.Single single
+                        && single.only()
+                        && !single.words().contains(Tree.textOf(one.entry().value())))) {
             return false;
         }
         if (shared(key, one) == section.size() || section.equals(List.of("cluster", "settings"))) {
             return true;
         }
         if (shared(key, one) == 0) {
-            return section.size() == 1 && !isAction(one.section()) && !SPECIAL.contains(section.get(0));
+            return section.size() == 1
+                    && !isAction(one.section())
+                    && !SPECIAL.contains(section.get(0));
         }
         // Faults and steps have many kinds, and a key of another kind is not meant.
         return shared(key, one) == one.section().size() && !isAction(section);
@@ -186,11 +233,19 @@ public final class KeyAdvice {
     private Syntax definition(Syntax.Defined defined) {
         ScenarioSchema schema = new ScenarioSchema(catalogues);
         return switch (defined) {
-            case SETTINGS -> Syntax.keys(Stream.concat(
-                    named("protocol").map(schema::settingsOf),
-                    named(SystemInPlace.KEY).filter(SystemProfile.NAMES::contains).map(name -> schema.settingsOf(SystemProfile.named(name, new Place(name, 1, 1)))))
-                    .flatMap(List::stream).toList());
-            case WORKLOAD -> ScenarioSchema.workload(catalogues.workloads().stream().filter(kind -> named("workload").anyMatch(kind.name()::equals)).toList());
+            case SETTINGS ->
+                Syntax.keys(Stream.concat(
+                                named("protocol").map(schema::settingsOf),
+                                named(SystemInPlace.KEY)
+                                        .filter(SystemProfile.NAMES::contains)
+                                        .map(name -> schema.settingsOf(
+                                                SystemProfile.named(name, new Place(name, 1, 1)))))
+                        .flatMap(List::stream)
+                        .toList());
+            case WORKLOAD ->
+                ScenarioSchema.workload(catalogues.workloads().stream()
+                        .filter(kind -> named("workload").anyMatch(kind.name()::equals))
+                        .toList());
             case FAULT -> FaultsReader.syntax(catalogues.faults());
             case EXPECT -> Syntax.keys(schema.promises());
             case LATENCY, PROTOCOL, PUBLISHED, VARIANT -> Syntax.any();
@@ -198,8 +253,12 @@ public final class KeyAdvice {
     }
 
     private Stream<String> named(String key) {
-        return written.stream().map(Written::entry).filter(entry -> entry.key().equals(key))
-                .flatMap(entry -> Stream.concat(Stream.of(Tree.textOf(entry.value())), Tree.keysOf(entry.value()).stream()));
+        return written.stream()
+                .map(Written::entry)
+                .filter(entry -> entry.key().equals(key))
+                .flatMap(entry -> Stream.concat(
+                        Stream.of(Tree.textOf(entry.value())),
+                        Tree.keysOf(entry.value()).stream()));
     }
 
     private static List<String> below(List<String> section, String key) {

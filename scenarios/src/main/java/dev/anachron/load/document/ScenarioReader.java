@@ -43,7 +43,7 @@ public final class ScenarioReader {
 
     public static final String PARAMETERS = "parameters";
     public static final String SOMETIMES_SEED = "sometimes-seed";
-public static final String WRITTEN_FOR = "written-for";
+    public static final String WRITTEN_FOR = "written-for";
 
     /** The key for the paths whose values do not matter for the truth of the answer. */
     public static final String ANSWER_SURVIVES = "answer-survives";
@@ -59,7 +59,11 @@ public static final String WRITTEN_FOR = "written-for";
                     ToldReader.ANSWER,
                     Syntax.any(),
                     "The answer in sentences, with measured values in braces: {stale-reads}. By default it is derived from the run."),
-            new Key(ToldReader.ABOUT, Syntax.single(), "The measure or promise that the question is about.", "latency.read.p99"),
+            new Key(
+                    ToldReader.ABOUT,
+                    Syntax.single(),
+                    "The measure or promise that the question is about.",
+                    "latency.read.p99"),
             new Key("story", "A paragraph for the reader."),
             new Key(
                     ToldReader.QUESTIONS,
@@ -97,20 +101,28 @@ public static final String WRITTEN_FOR = "written-for";
             new Key(
                     "cluster",
                     Syntax.keys(ClusterReader.DECLARED),
-                    "The nodes and their protocol. Required.", "{ protocol: raft, nodes: 3 }"),
+                    "The nodes and their protocol. Required.",
+                    "{ protocol: raft, nodes: 3 }"),
             new Key(
                     "network",
                     Syntax.keys(NetworkReader.DECLARED),
-                    "The links. Default: 1ms, no loss.", "{ latency: 5ms }"),
+                    "The links. Default: 1ms, no loss.",
+                    "{ latency: 5ms }"),
             new Key(
                     "clients",
                     Syntax.listOf(Syntax.keys(ClientsReader.DECLARED)),
-                    "The clients, which send operations.", "[{ name: c, workload: register, rate: 20/s }]"),
+                    "The clients, which send operations.",
+                    "[{ name: c, workload: register, rate: 20/s }]"),
             new Key(
                     "script",
                     Syntax.removable(Syntax.keys(ScriptReader.DECLARED)),
-                    "Single operations at exact moments.", "[{ at: 1s, client: c, write: { x: 1 } }]"),
-            new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment.", "[{ at: 1s, for: 500ms, crash: n1 }]"),
+                    "Single operations at exact moments.",
+                    "[{ at: 1s, client: c, write: { x: 1 } }]"),
+            new Key(
+                    "faults",
+                    Syntax.removable(Defined.FAULT),
+                    "The faults, each with its moment.",
+                    "[{ at: 1s, for: 500ms, crash: n1 }]"),
             new Key(
                     FinalReadsReader.KEY,
                     Syntax.keys(FinalReadsReader.DECLARED),
@@ -118,7 +130,8 @@ public static final String WRITTEN_FOR = "written-for";
             new Key(
                     MeasureReader.KEY,
                     Syntax.keys(MeasureReader.DECLARED),
-                    "The time that is measured, and the deadline for availability.", "{ from: 1s }"),
+                    "The time that is measured, and the deadline for availability.",
+                    "{ from: 1s }"),
             new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
             new Key(
                     "expect",
@@ -151,8 +164,10 @@ public static final String WRITTEN_FOR = "written-for";
                     ANSWER_SURVIVES,
                     Syntax.oneOrMore(Syntax.single()),
                     "Changes after which the answer is still true."),
-            new Key(SOMETIMES_SEED, "The seed that must meet expectations with 'sometimes'. Default: 'seed'."),
-new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
+            new Key(
+                    SOMETIMES_SEED,
+                    "The seed that must meet expectations with 'sometimes'. Default: 'seed'."),
+            new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
             new Key(
                     "variants",
                     Syntax.mapOf(Defined.VARIANT),
@@ -160,7 +175,8 @@ new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
             new Key(
                     SweepSection.KEY,
                     Syntax.keys(SweepSection.DECLARED),
-                    "The experiment that 'anachron sweep' runs: seeds, and values of settings.", "{ seeds: 1..20, vary: { cluster.nodes: [3, 5] } }"));
+                    "The experiment that 'anachron sweep' runs: seeds, and values of settings.",
+                    "{ seeds: 1..20, vary: { cluster.nodes: [3, 5] } }"));
 
     /** All top-level keys, in the order of the resolved file. */
     public static final List<Key> DECLARED =
@@ -230,9 +246,11 @@ new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
         return top.read("seed", Quantities::whole, SEED);
     }
 
-    public long sometimesSeed() { return top.read(SOMETIMES_SEED, Quantities::whole, seed()); }
+    public long sometimesSeed() {
+        return top.read(SOMETIMES_SEED, Quantities::whole, seed());
+    }
 
-/** Whether the scenario runs in spite of the mistakes that earlier releases ran. */
+    /** Whether the scenario runs in spite of the mistakes that earlier releases ran. */
     public boolean lenient() {
         return top.read(LENIENT, SettingsReader::flag, false);
     }

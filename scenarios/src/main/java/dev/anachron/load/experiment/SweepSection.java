@@ -1,8 +1,5 @@
 package dev.anachron.load.experiment;
 
-import dev.anachron.text.Nearest;
-import java.util.Map;
-import java.util.TreeMap;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -24,10 +21,13 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.report.Limits;
+import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,10 +132,19 @@ public record SweepSection(
         List<String> paths = vary.stream().map(Varied::path).toList();
         Map<String, String> labels = new TreeMap<>();
         for (Entry entry : Fields.entries(
-                fields.find("labels"), "'labels'", "a map such as { cluster.nodes: cluster size }", problems)) {
+                fields.find("labels"),
+                "'labels'",
+                "a map such as { cluster.nodes: cluster size }",
+                problems)) {
             String key = entry.key();
-            if (!paths.contains(key) && Limits.measure(key).isEmpty() && Checkers.all().stream().noneMatch(one -> one.name().equals(key))) {
-                problems.notice(entry.place(), "the label of " + Text.quoted(key) + " names no measure and no path of 'vary'" + (paths.isEmpty() ? "" : Nearest.expectation(key, paths)));
+            if (!paths.contains(key)
+                    && Limits.measure(key).isEmpty()
+                    && Checkers.all().stream().noneMatch(one -> one.name().equals(key))) {
+                problems.notice(
+                        entry.place(),
+                        "the label of " + Text.quoted(key)
+                                + " names no measure and no path of 'vary'"
+                                + (paths.isEmpty() ? "" : Nearest.expectation(key, paths)));
             }
             String words = Fields.scalar(entry.value(), String::strip, problems);
             if (words != null && !words.isEmpty()) {

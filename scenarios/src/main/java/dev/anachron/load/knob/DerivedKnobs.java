@@ -1,7 +1,5 @@
 package dev.anachron.load.knob;
 
-import dev.anachron.spi.ConsistencyLevel;
-import dev.anachron.scenario.Setup;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
@@ -11,6 +9,8 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Trees;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Setting;
 import dev.anachron.text.Place;
@@ -31,12 +31,18 @@ public final class DerivedKnobs {
 
     /** The labels of the settings that decide on the result of reads, by protocol, since one name can mean several things. */
     private static final Map<String, String> READING = Map.of(
-            STRONG_READS, "How strong reads are answered",
-            "multi-primary/conflicts", "How conflicts are resolved",
-            "primary-backup/replication", "How writes are replicated",
-            "quorum/read-repair", "How reads repair old copies",
-            "transactions/isolation", "Isolation level",
-            "lock/fencing", "What the storage checks");
+            STRONG_READS,
+            "How strong reads are answered",
+            "multi-primary/conflicts",
+            "How conflicts are resolved",
+            "primary-backup/replication",
+            "How writes are replicated",
+            "quorum/read-repair",
+            "How reads repair old copies",
+            "transactions/isolation",
+            "Isolation level",
+            "lock/fencing",
+            "What the storage checks");
 
     private final List<Tree> knobs = new ArrayList<>();
     private Mapping root;
@@ -95,7 +101,8 @@ public final class DerivedKnobs {
             String path = "cluster.settings." + setting.name();
             String key = name + "/" + setting.name();
             String label = READING.get(key);
-            boolean used = !key.equals(STRONG_READS) || setups.stream().anyMatch(DerivedKnobs::mayReadStrongly);
+            boolean used = !key.equals(STRONG_READS)
+                    || setups.stream().anyMatch(DerivedKnobs::mayReadStrongly);
             if (label != null && used && !isVaried(path)) {
                 if (at(path) == null) {
                     root = Changes.apply(
@@ -112,9 +119,13 @@ public final class DerivedKnobs {
         return setup.script().stream().anyMatch(step -> step.command().readsOnly())
                 || setup.clients().stream()
                         .filter(client -> client.workload() != null)
-                        .filter(client -> !client.settings().levels().reads().equals(ConsistencyLevel.EVENTUAL))
+                        .filter(client -> !client.settings()
+                                .levels()
+                                .reads()
+                                .equals(ConsistencyLevel.EVENTUAL))
                         .map(Setup.ClientPlan::workloadSettings)
-                        .anyMatch(workload -> !workload.has("reads") || workload.share("reads") > 0);
+                        .anyMatch(
+                                workload -> !workload.has("reads") || workload.share("reads") > 0);
     }
 
     private boolean isVaried(String path) {

@@ -361,7 +361,10 @@ final class MeasuredColumn {
             return index;
         }
         if (heading != null && heading.cells().contains(choice.column)) {
-            problems.add(first.place(path, 0), "this line ends before the column " + Text.quoted(choice.column) + "; expected each row on one line");
+            problems.add(
+                    first.place(path, 0),
+                    "this line ends before the column " + Text.quoted(choice.column)
+                            + "; expected each row on one line");
             return -1;
         }
         problems.add(

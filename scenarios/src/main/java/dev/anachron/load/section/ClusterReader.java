@@ -315,7 +315,9 @@ public final class ClusterReader {
                         "this scenario needs your program; expected --with and its"
                                 + " file, for example --with ./node.py");
             } else if (SystemProfile.NAMES.contains(name)) {
-                problems.add(tree.place(), "'" + name + "' is a system, not a protocol; expected system: " + name);
+                problems.add(
+                        tree.place(),
+                        "'" + name + "' is a system, not a protocol; expected system: " + name);
             } else {
                 problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL);
             }

@@ -92,13 +92,21 @@ public final class DistanceNotices {
     }
 
     /** Raft needs random time-outs to end split votes (section 5.2 of its paper). */
-    private static void noticeFixedTimeout(Mapping given, boolean expects, Setup.Cluster cluster, Problems problems) {
+    private static void noticeFixedTimeout(
+            Mapping given, boolean expects, Setup.Cluster cluster, Problems problems) {
         String key = "election-timeout";
         Tree value = Tree.mappingOf(given.value("settings"), given.place()).value(key);
         // A file with expectations may show split votes on purpose.
-        if (value != null && (!expects || value.place().line() == 0) && cluster.protocol() instanceof RaftProtocol && cluster.nodes().size() > 1 && !Tree.textOf(value).contains("..")) {
-            problems.notice(value.place(), "'" + key + "' has no range, so nodes may time out together and never elect a leader;"
-                    + " write for example 150ms..300ms, or under 'vary' [150ms..300ms, 300ms..600ms]");
+        if (value != null
+                && (!expects || value.place().line() == 0)
+                && cluster.protocol() instanceof RaftProtocol
+                && cluster.nodes().size() > 1
+                && !Tree.textOf(value).contains("..")) {
+            problems.notice(
+                    value.place(),
+                    "'" + key
+                            + "' has no range, so nodes may time out together and never elect a leader;"
+                            + " write for example 150ms..300ms, or under 'vary' [150ms..300ms, 300ms..600ms]");
         }
     }
 

@@ -77,8 +77,23 @@ public final class FaultsReader {
 
     private static final List<String> ADD_OR_REMOVE = Key.names(MEMBERS);
     /** Names of these kinds in other tools. */
-    private static final Map<String, String> SYNONYMS =
-            Map.of("kill", "crash", "freeze", "pause", "drop", "loss", "skew", "clock", "duration", "for", "time", "at", "from", "at", "split", "partition");
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "kill",
+            "crash",
+            "freeze",
+            "pause",
+            "drop",
+            "loss",
+            "skew",
+            "clock",
+            "duration",
+            "for",
+            "time",
+            "at",
+            "from",
+            "at",
+            "split",
+            "partition");
 
     private static final String WHEN = "when";
     private static final String UNTIL = "until";

@@ -84,10 +84,13 @@ public final class MeasureReader {
     }
 
     /** Reports a name that is none of these measures and promises. */
-    static void unknown(Place place, String what, String name, List<String> known, Problems problems) {
+    static void unknown(
+            Place place, String what, String name, List<String> known, Problems problems) {
         String whole = SelectedMeasure.wholeOf(name);
         if (known.contains(whole) && !SelectedMeasure.clientsOf(name).isEmpty()) {
-            problems.add(place, "'" + whole + "' exists only for all clients together; expected it without @");
+            problems.add(
+                    place,
+                    "'" + whole + "' exists only for all clients together; expected it without @");
         } else {
             problems.unknown(place, what, name, known, Problems.SEE_REFERENCE);
         }

@@ -48,7 +48,8 @@ public final class NetworkReader {
                     "regions",
                     Syntax.mapOf(Syntax.oneOrMore(Syntax.single())),
                     "The nodes and clients of each region: { eu: [n1, c1], us: [n2] }. Each is in"
-                            + " one region at most.", "{ eu: [n1, c], us: [n2, n3] }"),
+                            + " one region at most.",
+                    "{ eu: [n1, c], us: [n2, n3] }"),
             new Key(
                     "between",
                     Syntax.either(Syntax.oneOf(RoundTrips.NAMES), Syntax.mapOf(Defined.LATENCY)),

@@ -275,7 +275,9 @@ public final class ScriptReader {
         Tree tree = fields.find("client");
         if (tree == null) {
             // An unknown key may be meant as a note, which needs no client.
-            fields.missing(fields.placeOf("client"), "'client' is missing; expected for example client: c1");
+            fields.missing(
+                    fields.placeOf("client"),
+                    "'client' is missing; expected for example client: c1");
         }
         boolean unknown = !name.isEmpty() && !parties.clients().contains(name);
         if (tree != null && unknown && parties.certain()) {
@@ -288,7 +290,8 @@ public final class ScriptReader {
         List<String> given =
                 COMMANDS.stream().filter(name -> fields.find(name) != null).toList();
         if (given.size() != 1) {
-            String text = "a step has one command, not " + given.size() + "; expected " + Nearest.oneOf(COMMANDS);
+            String text = "a step has one command, not " + given.size() + "; expected "
+                    + Nearest.oneOf(COMMANDS);
             if (given.isEmpty()) {
                 fields.missing(fields.place(), text);
             } else {

@@ -61,7 +61,8 @@ public final class SettingsReader {
                         one.meaning()
                                 + (one.fallback().isEmpty()
                                         ? ""
-                                        : " Default: " + one.fallback() + "."), one.fallback().contains(",") ? "[" + one.fallback() + "]" : one.fallback()))
+                                        : " Default: " + one.fallback() + "."),
+                        one.fallback().contains(",") ? "[" + one.fallback() + "]" : one.fallback()))
                 .toList();
     }
 

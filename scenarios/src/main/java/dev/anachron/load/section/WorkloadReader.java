@@ -40,7 +40,12 @@ final class WorkloadReader {
             }
         }
         if (name != null && place != null && !names.contains(name)) {
-            problems.unknown(place, "workload", name, names, "; plain reads and writes are 'register'" + Problems.SEE_REFERENCE);
+            problems.unknown(
+                    place,
+                    "workload",
+                    name,
+                    names,
+                    "; plain reads and writes are 'register'" + Problems.SEE_REFERENCE);
         }
         int index = name == null ? -1 : names.indexOf(name);
         kind = index < 0 ? null : workloads.get(index);

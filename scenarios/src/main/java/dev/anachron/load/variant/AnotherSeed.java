@@ -1,15 +1,16 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.document.ScenarioReader;
-import dev.anachron.load.yaml.Tree;
-import dev.anachron.scenario.Expectation;
 import dev.anachron.load.section.ExpectReader;
-import java.util.List;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Trees;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Sense;
 import dev.anachron.text.Place;
-import dev.anachron.load.yaml.Tree.Mapping;
+
+import java.util.List;
 
 /** Another seed cannot refute "sometimes". The scenario's own seed is written down, so that a result's copy is judged alike. */
 public final class AnotherSeed {
@@ -18,17 +19,30 @@ public final class AnotherSeed {
     /** The changed scenario, with the file's seed if that differs and matters. */
     public static Mapping marked(Mapping file, Mapping changed) {
         long own = head(file).sometimesSeed();
-        return own == head(changed).seed() || changed.find(ScenarioReader.SOMETIMES_SEED) != null || !saysSometimes(changed) ? changed
-                : changed.with(new Trees(Place.option("--seed")).entry(ScenarioReader.SOMETIMES_SEED, own));
+        return own == head(changed).seed()
+                        || changed.find(ScenarioReader.SOMETIMES_SEED) != null
+                        || !saysSometimes(changed)
+                ? changed
+                : changed.with(new Trees(Place.option("--seed"))
+                        .entry(ScenarioReader.SOMETIMES_SEED, own));
     }
 
     public static List<Expectation> expectations(List<Expectation> written) {
-        return written.stream().map(one -> one.sense() == Sense.SOMETIMES ? new Expectation(one.subject(), one.demand(), Sense.WITH_ANOTHER_SEED, one.written()) : one).toList();
+        return written.stream()
+                .map(one -> one.sense() == Sense.SOMETIMES
+                        ? new Expectation(
+                                one.subject(), one.demand(), Sense.WITH_ANOTHER_SEED, one.written())
+                        : one)
+                .toList();
     }
 
-    private static ScenarioReader head(Mapping root) { return new ScenarioReader(ScenarioReader.top(root, new Problems())); }
+    private static ScenarioReader head(Mapping root) {
+        return new ScenarioReader(ScenarioReader.top(root, new Problems()));
+    }
 
     private static boolean saysSometimes(Tree tree) {
-        return tree instanceof Mapping map ? map.entries().stream().anyMatch(entry -> saysSometimes(entry.value())) : ExpectReader.SOMETIMES.matcher(Tree.textOf(tree)).find();
+        return tree instanceof Mapping map
+                ? map.entries().stream().anyMatch(entry -> saysSometimes(entry.value()))
+                : ExpectReader.SOMETIMES.matcher(Tree.textOf(tree)).find();
     }
 }

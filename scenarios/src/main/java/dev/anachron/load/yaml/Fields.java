@@ -1,10 +1,10 @@
 package dev.anachron.load.yaml;
 
-import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,10 @@ public final class Fields {
             if (tight) {
                 problems.add(tree.place(), text + "; a space is missing after the colon");
             } else {
-                problems.add(tree.place(), text + "; expected a map " + example, new Mistake.WrongShape(tree, "a map"));
+                problems.add(
+                        tree.place(),
+                        text + "; expected a map " + example,
+                        new Mistake.WrongShape(tree, "a map"));
             }
             return null;
         }
@@ -122,14 +125,18 @@ public final class Fields {
     public @Nullable Tree need(String key, String example) {
         Tree value = find(key);
         if (value == null && !isMisspelt(key)) {
-            problems.add(placeOf(key),
+            problems.add(
+                    placeOf(key),
                     "'" + key + "' is missing; expected for example " + key + ": " + example);
         }
         return value;
     }
 
     private boolean isMisspelt(String key) {
-        return hasUnknownKey && Tree.keysOf(mapping).stream().anyMatch(other -> other.startsWith(key) || Nearest.of(other, List.of(key)) != null);
+        return hasUnknownKey
+                && Tree.keysOf(mapping).stream()
+                        .anyMatch(other ->
+                                other.startsWith(key) || Nearest.of(other, List.of(key)) != null);
     }
 
     /** The entry with one of these keys; null for none or several, which is reported after the words of the rule. */
@@ -140,9 +147,7 @@ public final class Fields {
         if (given.size() == 1) {
             return given.get(0);
         }
-        missing(
-                place(),
-                rule + ", not " + given.size() + "; expected " + Nearest.oneOf(keys));
+        missing(place(), rule + ", not " + given.size() + "; expected " + Nearest.oneOf(keys));
         return null;
     }
 
@@ -261,7 +266,10 @@ public final class Fields {
         if (tree == null || tree instanceof Items) {
             return tree == null ? List.of() : ((Items) tree).items();
         }
-        problems.add(tree.place(), what + " is " + tree.kind() + "; expected a list", new Mistake.WrongShape(tree, "a list"));
+        problems.add(
+                tree.place(),
+                what + " is " + tree.kind() + "; expected a list",
+                new Mistake.WrongShape(tree, "a list"));
         return List.of();
     }
 

@@ -10,7 +10,13 @@ import java.util.List;
  */
 public record Key(String name, Syntax value, String meaning, String example) {
     public Key(String name, Syntax value, String meaning) {
-        this(name, value, meaning, value instanceof Syntax.Single single && !single.words().isEmpty() ? single.words().get(0) : "");
+        this(
+                name,
+                value,
+                meaning,
+                value instanceof Syntax.Single single && !single.words().isEmpty()
+                        ? single.words().get(0)
+                        : "");
     }
 
     /** A key with a single value. */

@@ -1,19 +1,19 @@
 package dev.anachron.load.yaml;
 
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.function.Function;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Collects problems and notices, so that reading can continue after each. */
@@ -53,7 +53,9 @@ public final class Problems {
         Set<Problem> before = all();
         found.clear();
         for (Problem one : before) {
-            add(one.place(), Optional.ofNullable(mistakes.get(one)).flatMap(advice).orElse(one.text()));
+            add(
+                    one.place(),
+                    Optional.ofNullable(mistakes.get(one)).flatMap(advice).orElse(one.text()));
         }
     }
 
@@ -170,10 +172,18 @@ public final class Problems {
     }
 
     void unknownKey(Tree.Entry entry, List<String> possible) {
-        add(entry.place(), unknownText("key", entry.key(), possible, Nearest.isLong(possible) ? SEE_REFERENCE : ""), new Mistake.UnknownKey(entry, possible));
+        add(
+                entry.place(),
+                unknownText(
+                        "key",
+                        entry.key(),
+                        possible,
+                        Nearest.isLong(possible) ? SEE_REFERENCE : ""),
+                new Mistake.UnknownKey(entry, possible));
     }
 
-    private static String unknownText(String what, String name, List<String> possible, String orElse) {
+    private static String unknownText(
+            String what, String name, List<String> possible, String orElse) {
         String meant = "";
         int colon = name.indexOf(':');
         if (colon > 0 && possible.contains(name.substring(0, colon))) {

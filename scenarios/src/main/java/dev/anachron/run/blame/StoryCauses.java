@@ -1,22 +1,21 @@
 package dev.anachron.run.blame;
 
-import dev.anachron.check.Measurement;
-import dev.anachron.report.RerunSentences;
-import dev.anachron.page.ReportSummary;
-import java.util.stream.Stream;
-import dev.anachron.scenario.Scenario;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
+import dev.anachron.check.Measurement;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Causes.Rerun;
+import dev.anachron.page.ReportSummary;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
+import dev.anachron.report.RerunSentences;
 import dev.anachron.run.bounded.Recording;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Repeats a run without each of its faults, and without all, for the sentences that follow its stories. */
@@ -48,7 +48,13 @@ public final class StoryCauses {
 
     /** The same, also for the number that the scenario is about. */
     public static Judged of(Judged judged, Scenario scenario) {
-        return of(judged, Stream.concat(judged.explained().stream(), ReportSummary.askedNumber(judged, scenario).stream()).distinct().toList());
+        return of(
+                judged,
+                Stream.concat(
+                                judged.explained().stream(),
+                                ReportSummary.askedNumber(judged, scenario).stream())
+                        .distinct()
+                        .toList());
     }
 
     private static Judged of(Judged judged, List<Finding> told) {
@@ -131,7 +137,7 @@ public final class StoryCauses {
                                                         .limit(),
                                                 number,
                                                 ended.verdicts().get(finding.checker())),
- shown(measure(finding, judged), number, other));
+                                        shown(measure(finding, judged), number, other));
                             })
                             .toList();
                 })
@@ -140,7 +146,9 @@ public final class StoryCauses {
 
     private static Measurement shown(String measure, double number, Dossier run) {
         double compared = RerunSentences.compared(measure, number, run);
-        return Limits.measure(measure).map(one -> one.marking(compared, run)).orElse(Measurement.exactly(compared));
+        return Limits.measure(measure)
+                .map(one -> one.marking(compared, run))
+                .orElse(Measurement.exactly(compared));
     }
 
     private static Status status(@Nullable Limit limit, double number, @Nullable Verdict verdict) {

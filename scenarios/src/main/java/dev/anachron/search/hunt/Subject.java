@@ -63,7 +63,8 @@ final class Subject {
             "tags",
             "parameters",
             "base",
-            ScenarioReader.SOMETIMES_SEED, "written-for");
+            ScenarioReader.SOMETIMES_SEED,
+            "written-for");
 
     /** Few nodes show most mistakes, and an even number some more. */
     private static final List<Integer> SIZES = List.of(3, 4, 5);

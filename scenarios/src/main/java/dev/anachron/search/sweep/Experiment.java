@@ -229,12 +229,16 @@ public final class Experiment {
             return Story.NONE;
         }
         try {
-            Scenario written = ScenarioLoader.load(source, new Overrides(List.of(), null, options.variants())).scenario();
+            Scenario written = ScenarioLoader.load(
+                            source, new Overrides(List.of(), null, options.variants()))
+                    .scenario();
             List<String> variants = written.variants().stream()
                     .filter(one -> !one.story().isEmpty())
                     .map(one -> one.name() + ": " + one.story())
                     .toList();
-            return written.told().changed().isEmpty() ? new Story(written.story(), variants) : Story.NONE;
+            return written.told().changed().isEmpty()
+                    ? new Story(written.story(), variants)
+                    : Story.NONE;
         } catch (InvalidScenarioException needsTheVariedValues) {
             return Story.NONE;
         }

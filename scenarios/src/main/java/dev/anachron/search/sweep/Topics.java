@@ -1,6 +1,5 @@
 package dev.anachron.search.sweep;
 
-import dev.anachron.sweep.KeyWords;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
@@ -9,6 +8,7 @@ import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Factor;
+import dev.anachron.sweep.KeyWords;
 import dev.anachron.sweep.Topic;
 
 import java.util.LinkedHashMap;
@@ -66,6 +66,7 @@ final class Topics {
             return names;
         }
         boolean ranges = sets.stream().anyMatch(set -> set.contains(".."));
-        return new Factor(index, path, words, units.first() + (ranges ? ", lower end" : ""), numbers);
+        return new Factor(
+                index, path, words, units.first() + (ranges ? ", lower end" : ""), numbers);
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.search.sweep;
 
-import dev.anachron.scenario.Setup;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.SelectedMeasure;
@@ -31,6 +30,7 @@ import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Sense;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.Tasks;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Cell;
@@ -147,7 +147,10 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     /** The set-up of each cell. */
     public List<Setup> setups() {
-        return choices.stream().flatMap(one -> one.scenario().variants().stream()).map(Variant::setup).toList();
+        return choices.stream()
+                .flatMap(one -> one.scenario().variants().stream())
+                .map(Variant::setup)
+                .toList();
     }
 
     /** The cells, by combination and then by variant. */

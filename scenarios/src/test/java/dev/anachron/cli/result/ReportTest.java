@@ -64,8 +64,9 @@ class ReportTest {
         assertThat(charts(result))
                 .containsOnly(
                         "charts/contact-sheet.png",
-                        "charts/latency-by-variant.png", "charts/staleness-by-variant.png",
-"roaming/charts/latency.png",
+                        "charts/latency-by-variant.png",
+                        "charts/staleness-by-variant.png",
+                        "roaming/charts/latency.png",
                         "roaming/charts/staleness.png",
                         "sticky/charts/latency.png",
                         "sticky/charts/staleness.png",
@@ -86,7 +87,7 @@ class ReportTest {
                 .containsOnly(
                         "charts/contact-sheet.png",
                         "charts/latency-by-variant.png",
-"roaming/charts/latency.png",
+                        "roaming/charts/latency.png",
                         "sticky/charts/latency.png",
                         "sticky/charts/notes.txt",
                         "version-token/charts/latency.png");

@@ -296,10 +296,9 @@ class SweepTest {
     void aValueThatTheVariantOverridesIsNamed() {
         Ran ran = sweep("idle", "--set", "cluster.settings.reads=local,lease");
         assertThat(ran.out())
-                .contains(
-                        "read-index, reads = lease ran the very same as read-index,"
-                                + " reads = local: the value has no effect, or the variant sets"
-                                + " its own")
+                .contains("read-index, reads = lease ran the very same as read-index,"
+                        + " reads = local: the value has no effect, or the variant sets"
+                        + " its own")
                 .doesNotContain("base, reads = lease ran the very same");
     }
 

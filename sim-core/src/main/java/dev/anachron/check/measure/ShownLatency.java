@@ -63,7 +63,11 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
     public Optional<String> reservation() {
         String noun = account.kind().noun();
         Optional<String> skipped = withSkipped()
-                .map(due -> (account.sent().max().equals(value()) ? "" : "a " + noun + " waited " + account.sent().max().text() + ", and ") + "with "
+                .map(due -> (account.sent().max().equals(value())
+                                ? ""
+                                : "a " + noun + " waited "
+                                        + account.sent().max().text() + ", and ")
+                        + "with "
                         + Counts.grouped(account.skipped(), "skipped " + noun) + " the "
                         + statistic() + " is " + due.text());
         return account.losses()

@@ -47,8 +47,9 @@ public record WriteOutage(NodeId client, Interval time) {
 
     /** A store without any running node is not read-only. */
     private boolean hasBlackout(Dossier part) {
-        return !part.shard().nodes().isEmpty() && part.timeline().timesWithout(part.shard().nodes(), part.endNanos()).stream()
-                .anyMatch(down -> time.overlapNanos(down.fromNanos(), down.toNanos()) > 0);
+        return !part.shard().nodes().isEmpty()
+                && part.timeline().timesWithout(part.shard().nodes(), part.endNanos()).stream()
+                        .anyMatch(down -> time.overlapNanos(down.fromNanos(), down.toNanos()) > 0);
     }
 
     /** The reads of other clients count only if no client could write, since they may be on another side of a partition. */

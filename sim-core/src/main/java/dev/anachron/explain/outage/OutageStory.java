@@ -1,12 +1,12 @@
 package dev.anachron.explain.outage;
 
-import dev.anachron.explain.Claims;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.OutageClaim.Stretch;
@@ -64,7 +64,8 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         && one.returnedNanos() == time.toNanos())
                 .findFirst();
         tellSteppingDown();
-        Claims spent = new Claims(slow.flatMap(one -> timeSpent(one, story.part)).stream().toList());
+        Claims spent = new Claims(
+                slow.flatMap(one -> timeSpent(one, story.part)).stream().toList());
         boolean queued = spent.all(OutageClaim.TimeSpent.class)
                 .anyMatch(one -> one.parts().get(0).kind() == Kind.QUEUE);
         List<Stretch> stretches = stretches(queued);
@@ -155,7 +156,7 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                     if (parts.stream()
                             .noneMatch(part -> part.kind() == Kind.TIMER
                                     && (!part.parties().contains(operation.client())
- || part.names().contains("NextOperation"))
+                                            || part.names().contains("NextOperation"))
                                     && !run.shard().nodes().containsAll(part.parties()))) {
                         found.add(new OutageClaim.TimeSpent(
                                 operation.returnedNanos(), operation, parts));

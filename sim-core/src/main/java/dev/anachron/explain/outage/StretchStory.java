@@ -90,7 +90,8 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
                 .forEach(claims::add);
         Stream.concat(
                         peers.stream().flatMap(peer -> Stream.ofNullable(peer.delay())),
-                        told.all(OutageClaim.TimeSpent.class).map(spent -> spent.parts().get(0)))
+                        told.all(OutageClaim.TimeSpent.class)
+                                .map(spent -> spent.parts().get(0)))
                 .filter(part -> part.kind() == Kind.QUEUE || part.kind() == Kind.DISK_QUEUE)
                 .limit(1)
                 .map(part -> queue(part.parties().get(0)))

@@ -1,6 +1,5 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.trace.CriticalPaths;
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
@@ -13,11 +12,11 @@ import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
-
 import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.CriticalPaths;
 
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,6 @@ import dev.anachron.check.requests.Quantiles;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
-
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
@@ -61,7 +60,8 @@ record OutageSentences(Notation say) {
         } else if (claim instanceof OutageClaim.SteppedDown end) {
             return say.name(end.role().node()) + " stopped leading on "
                     + (end.input() instanceof Delivered message
-                            ? say.name(message.from()) + "'s " + message.message().type()
+                            ? say.name(message.from()) + "'s "
+                                    + message.message().type()
                             : "its own time-out")
                     + ", and became "
                     + Roles.told((Fact.Role) end.role().fact());
@@ -168,8 +168,9 @@ record OutageSentences(Notation say) {
                         ? " in the partition"
                         : "");
         return switch (peer.fate()) {
-            case UNDER_WAY -> message + " of " + SimTime.moment(peer.message().atNanos())
- + " had not been handled by " + who;
+            case UNDER_WAY ->
+                message + " of " + SimTime.moment(peer.message().atNanos())
+                        + " had not been handled by " + who;
             case DOWN ->
                 who + (peer.received() ? " got " + message + ", and crashed later" : was + "down");
             case PAUSED ->

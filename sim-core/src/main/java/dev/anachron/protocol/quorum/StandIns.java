@@ -74,7 +74,7 @@ final class StandIns {
     }
 
     private void putHint(Round round, NodeId home, NodeId standIn, Cell cell, Outbox out) {
-        
+
         if (standIn.equals(context.self())) {
             keepHint(round, home, cell, out);
             coordinator.onAcknowledged(round, standIn, out);

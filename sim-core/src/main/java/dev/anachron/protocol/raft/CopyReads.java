@@ -167,8 +167,11 @@ final class CopyReads {
             reads.behind(request, server.replica.applied(), out);
             return;
         }
-        RuleLog.note(out, request.client(), "was set to answer from a copy at least "
-                + SimTime.length(server.settings.closedLagNanos()) + " old ('closed-lag')");
+        RuleLog.note(
+                out,
+                request.client(),
+                "was set to answer from a copy at least "
+                        + SimTime.length(server.settings.closedLagNanos()) + " old ('closed-lag')");
         String key = request.command().key();
         reads.answer(
                 request,

@@ -120,9 +120,14 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
-public void skipped(Command command) { if (counted && (command instanceof Command.Write || command instanceof Command.CompareAndSet)) { values.takeBackNumber(); } }
+    public void skipped(Command command) {
+        if (counted
+                && (command instanceof Command.Write || command instanceof Command.CompareAndSet)) {
+            values.takeBackNumber();
+        }
+    }
 
-@Override
+    @Override
     public boolean conditional() {
         return casShare > 0;
     }

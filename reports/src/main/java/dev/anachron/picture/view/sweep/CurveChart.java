@@ -92,10 +92,12 @@ final class CurveChart {
     }
     /** A row for each cell, with a mark for each client's curve. */
     static Figure byClient(
-            Figure.Heading heading, Quantity quantity, List<String> rows, List<Curve> curves, List<Estimate> compared) {
-        Axis.Numbers x = SweepAxes.of(
-                quantity,
-                compared);
+            Figure.Heading heading,
+            Quantity quantity,
+            List<String> rows,
+            List<Curve> curves,
+            List<Estimate> compared) {
+        Axis.Numbers x = SweepAxes.of(quantity, compared);
         SweepMarks marks = new SweepMarks();
         for (int number = 0; number < curves.size(); number++) {
             Role role = Role.numbered(number);

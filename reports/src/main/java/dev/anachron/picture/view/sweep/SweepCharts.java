@@ -1,7 +1,5 @@
 package dev.anachron.picture.view.sweep;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
@@ -19,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the charts of a sweep. */
 public final class SweepCharts {
@@ -60,7 +60,10 @@ public final class SweepCharts {
 
     private void addCurves(String question) {
         Curves curves = summary.curves();
-        curve("curve", question.isEmpty() ? title(curves.answer().quantity()) : question, curves.answer());
+        curve(
+                "curve",
+                question.isEmpty() ? title(curves.answer().quantity()) : question,
+                curves.answer());
         curves.asked().stream()
                 .filter(one -> !one.equals(curves.answer())
                         || curves.asked().stream()
@@ -119,7 +122,11 @@ public final class SweepCharts {
                     subtitles.apply(curve),
                     curve.lines(),
                     (heading, lines) -> CurveChart.of(
-                            heading, curve.quantity(), summary.topic().axis(), lines, compared(List.of(curve))));
+                            heading,
+                            curve.quantity(),
+                            summary.topic().axis(),
+                            lines,
+                            compared(List.of(curve))));
         }
     }
 
@@ -163,8 +170,8 @@ public final class SweepCharts {
                     title(whole) + ", by client",
                     "",
                     all,
-                    (heading, lines) ->
-                            CurveChart.of(heading, whole, summary.topic().axis(), lines, compared(curves)));
+                    (heading, lines) -> CurveChart.of(
+                            heading, whole, summary.topic().axis(), lines, compared(curves)));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.check.measure.Percentile;
 import dev.anachron.base.Counts;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
@@ -58,8 +58,7 @@ record ExpectedLatency(String name, OperationLatency measure) {
 
     /** The operations of the run that it is about. */
     Stream<RequestAccount> kinds(Judged judged) {
-        return RequestAccount.of(judged.dossier()).stream()
-                .filter(one -> covers(one.kind()));
+        return RequestAccount.of(judged.dossier()).stream().filter(one -> covers(one.kind()));
     }
 
     boolean covers(OperationKind kind) {

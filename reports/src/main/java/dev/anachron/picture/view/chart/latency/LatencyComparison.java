@@ -102,7 +102,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         if (one.measured()) {
             Quantiles sent = one.sent();
             if (one.omissionHidesTail()) {
-                chart.extension(y, role, sent.p99(), one.due().p99(), "if clients had kept sending");
+                chart.extension(
+                        y, role, sent.p99(), one.due().p99(), "if clients had kept sending");
             }
             chart.range(y, role, sent);
             parts.add("median " + sent.median().text() + ", p99 " + sent.p99().text());

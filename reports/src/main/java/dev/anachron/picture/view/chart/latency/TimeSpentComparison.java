@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.base.Digits;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
@@ -15,6 +14,7 @@ import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.trace.CriticalPaths;
@@ -111,7 +111,9 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         .mapToObj(i -> new Series.Label(i, rows.get(i).omitted))
                         .toList()));
         List<String> names = rows.stream()
-                .map(row -> (!tail ? "typical " : row.omitted.isEmpty() ? "slowest " : "slowest answered ")
+                .map(row -> (!tail
+                                ? "typical "
+                                : row.omitted.isEmpty() ? "slowest " : "slowest answered ")
                         + row.kind.plural() + ", "
                         + (row.total() == 0 ? "no result" : Durations.text(Math.round(row.total())))
                         + (report.variants().size() > 1
@@ -127,7 +129,8 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         finding(rows, asked(rows, subject), tail),
                         List.of(),
                         ""),
-                new Axis.Numbers("latency", unit.text(), Scale.LINEAR, 0, unit.of(Math.round(longest))),
+                new Axis.Numbers(
+                        "latency", unit.text(), Scale.LINEAR, 0, unit.of(Math.round(longest))),
                 new Axis.Lanes("", names),
                 series));
     }
@@ -168,8 +171,11 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
             long lost = account.sent().count() - account.answered().size();
             String omitted = lost == 0
                     ? ""
-                    : Digits.grouped(lost) + " of " + Digits.grouped(account.sent().count()) + " " + account.fate();
-            groups.put(new Row(judged.variant().name(), account.kind(), omitted), operations(account, tail));
+                    : Digits.grouped(lost) + " of "
+                            + Digits.grouped(account.sent().count()) + " " + account.fate();
+            groups.put(
+                    new Row(judged.variant().name(), account.kind(), omitted),
+                    operations(account, tail));
         }
         Map<Integer, Long> invokedNanos = new TreeMap<>();
         Map<Integer, Row> rowOf = new TreeMap<>();
@@ -186,7 +192,10 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                                     / groups.getOrDefault(row, List.of()).size(),
                             Double::sum));
                 });
-        return groups.keySet().stream().filter(row -> row.total() > 0 || groups.getOrDefault(row, List.of()).isEmpty()).toList();
+        return groups.keySet().stream()
+                .filter(row ->
+                        row.total() > 0 || groups.getOrDefault(row, List.of()).isEmpty())
+                .toList();
     }
 
     /** The bars of the kind that the scenario is about; all bars if there are none. */
@@ -214,7 +223,8 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
         ToDoubleFunction<Kind> more = kind -> slow.nanos(kind) - (differ ? fast.nanos(kind) : 0);
         Kind most = Collections.max(List.of(Kind.values()), Comparator.comparingDouble(more));
         String answered = slow.omitted.isEmpty() && fast.omitted.isEmpty() ? "" : "answered ";
-        boolean everywhere = rows.stream().allMatch(row -> row.kind != slow.kind || row.total() > 0);
+        boolean everywhere =
+                rows.stream().allMatch(row -> row.kind != slow.kind || row.total() > 0);
         return (tail
                         ? "The slowest 1% of " + answered + slow.kind.plural() + " spend "
                         : "A typical " + slow.kind.noun() + " spends ")
@@ -223,7 +233,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         ? " more on " + words(most) + " in " + slow.variant + " than in "
                                 + fast.variant
                         : " of " + Durations.text(Math.round(slow.total())) + " on " + words(most)
- + (everywhere ? "" : " in " + slow.variant));
+                                + (everywhere ? "" : " in " + slow.variant));
     }
 
     private static String words(Kind kind) {

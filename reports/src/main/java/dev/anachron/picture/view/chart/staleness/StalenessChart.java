@@ -45,9 +45,12 @@ public final class StalenessChart extends AbstractChart implements Chart {
         // Without stale reads, the axis still has some height.
         double top = 1.3 * unit.of(mostNanos == 0 ? SimTime.millis(8) : mostNanos);
         Axis.Numbers x = OverTime.axis(judged.run());
-        Axis.Numbers scale = new Axis.Numbers(StaleShare.AXIS, unit.text(), Scale.LINEAR, -0.06 * top, top);
+        Axis.Numbers scale =
+                new Axis.Numbers(StaleShare.AXIS, unit.text(), Scale.LINEAR, -0.06 * top, top);
         // Beside the numbers of an empty scale, reads without an answer would look stale.
-        Axis y = share.anyStale() || share.unanswered().isEmpty() ? scale : new Axis.Ticked(scale, List.of(0.0));
+        Axis y = share.anyStale() || share.unanswered().isEmpty()
+                ? scale
+                : new Axis.Ticked(scale, List.of(0.0));
         List<Series> series = new ArrayList<>(marks(reads, share, unit, x, y));
         if (!share.unanswered().isEmpty()) {
             List<Double> at = share.unanswered().stream()
