@@ -105,6 +105,6 @@ final class ResultSentences {
 
     /** Why a run is vacuous. A remedy may be the very reason that a fault changes nothing. */
     static String vacuity(Judged judged) {
-        return judged.undisturbed() ? "no fault had an effect" : "nothing put it to the test";
+        return judged.undisturbed() ? "no fault had an effect" : judged.vacuity().get(0);
     }
 }

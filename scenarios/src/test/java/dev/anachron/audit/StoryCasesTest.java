@@ -50,7 +50,7 @@ class StoryCasesTest {
         discovery               |   | s1 was paused & an answer from s1 & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & Without the partition          | not known
-        cache-layers-stale      |   | why staleness.max is 4.18 s & it had stopped waiting for mid after 500 ms  | not known
+        cache-layers-stale      |   | why answers were up to 4.2 s & it had stopped waiting for mid after 500 ms  | not known
         watchers-down           |   | s1 and s2 paused. & a majority of the watchers & s1 and s2 were paused | not known
         nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
         nemesis-quorum          | 8 | c1 asked n1: n1 was down                    | does not show why

@@ -26,7 +26,7 @@ class ReasonFirstTest {
             late-replay         | 2 | n2 was set to execute each entry only 100 ms | 53.2 % | 74 stale reads
             shared-round        | 2 | n1 waited for a majority | took 26 ms | NextOperation
             bounded-untested    | 3 | No answer was out of date | no answer in time for at least 4.0 s | despite
-            stalled-follower    | 3 | After the disk fault | why staleness.max | 17 stale reads instead
+            stalled-follower    | 3 | After the disk fault | why answers were | 17 stale reads instead
             stalled-leader      | 2 | There was nothing to measure | from n1 yet (926 ms | after 917 ms
             paused-follower     | 3 | The main cost was writing to disk | no answer in time for 2.7 s | a write waited 14.1 ms
             blackout            | 3 | The store answered like a single copy | until the run ended | reads were answered

@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.check.MeasureSentences;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
@@ -182,8 +183,7 @@ public final class Transcript {
         }
         for (Finding finding : judged.unanswered()) {
             Measured measured = judged.measured(finding.checker());
-            line("  why " + finding.checker() + " is "
-                    + Judgement.shown(measured.value(), measured.unit()) + ":");
+            line("  why " + MeasureSentences.clause(finding.checker(), measured.value(), measured.unit(), judged.dossier()) + ":");
             story(judged, finding, finding.equals(first));
             stories.add(story(judged, finding));
         }
