@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.cli.scenario.ExampleSheet;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_HEADER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
@@ -120,6 +122,7 @@ final class Anachron {
               anachron run dethroned-leader
               anachron run monotonic-reads --seed 42
               anachron replay out/monotonic-reads/42
+              anachron help validate    (lines to copy into your own scenario)
 
             """;
 
@@ -161,7 +164,16 @@ final class Anachron {
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
         line.getHelpSectionMap().put(SECTION_KEY_HEADER, help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
+        CommandLine validate = line.getSubcommands().get("validate");
+        if (validate != null) {
+            validate.getHelpSectionMap().put(SECTION_KEY_FOOTER, Anachron::footerWithSheet);
+        }
         return line.setExecutionStrategy(this::execute);
+    }
+
+    /** The examples are not wrapped, so that they can be copied. */
+    private static String footerWithSheet(Help help) {
+        return help.footer() + "\n" + String.join("\n", ExampleSheet.lines()) + "\n";
     }
 
     private static String commandsByTask(Help help) {

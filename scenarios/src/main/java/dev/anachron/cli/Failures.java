@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.engine.SimulationException;
@@ -9,7 +10,6 @@ import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
@@ -89,9 +89,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
         PrintWriter err = command.getErr();
         if (e instanceof InvalidScenarioException invalid) {
-            for (Problem problem : invalid.problems()) {
-                err.println(problem);
-            }
+            ExampleSheet.printProblems(invalid, err, err);
             return Exit.USAGE;
         }
         if (e instanceof IllFormedHistoryException illFormed) {

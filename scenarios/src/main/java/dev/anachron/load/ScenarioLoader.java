@@ -441,7 +441,11 @@ VariantProblems found = new VariantProblems(problems, selected.size());
             }
         }
         KeyAdvice.give(root, catalogues, problems);
-        found.throwIfAny();
+        try {
+            found.throwIfAny();
+        } catch (InvalidScenarioException e) {
+            throw new InvalidScenarioException(e.problems(), KeyAdvice.paths(root, catalogues, e.problems()));
+        }
         return variants;
     }
 

@@ -17,6 +17,9 @@ public final class Nearest {
 
     private static final int SHOWN = 10;
 
+    /** Terms of the field that resemble a name with another meaning: skew is not slew. */
+    private static final List<String> NO_TYPOS = List.of("skew");
+
     private Nearest() {}
 
     /**
@@ -32,7 +35,7 @@ public final class Nearest {
         String nearest = null;
         int fewest = Integer.MAX_VALUE;
         for (String candidate : candidates) {
-            int tolerated = tolerated(candidate);
+            int tolerated = NO_TYPOS.contains(written) ? 0 : tolerated(candidate);
             if (Math.abs(written.length() - candidate.length()) > tolerated) {
                 continue; // each missing or additional letter is an error
             }

@@ -1,5 +1,10 @@
 package dev.anachron.cli;
 
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import dev.anachron.trace.TraceEvent;
+import java.util.regex.Pattern;
+import dev.anachron.spi.Fact;
 import dev.anachron.engine.Run;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.cli.scenario.ExampleSheet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.terminal.Headline;
@@ -48,7 +49,9 @@ class GuessesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             cluster: { protocol: raft, nodes: 3, regions: { eu: [n1] } } | belongs under 'network', for example regions: {
-            cluster: { protocol: quorum, nodes: 3, w: 2 }       | or under 'settings' one of
+            cluster: { protocol: quorum, nodes: 3, w: 2 }       | settings: { read-quorum: 1, write-quorum: 1
+            cluster: { system: mongodb, nodes: 3, settings: { concern: 1 } } | 'consistency.writes' is one of w:1, w:majority
+            faults: [{ at: 1s, clock: { on: n1, skew: 1s } }]   | clock: { on: n1, jump:
             cluster: { protocol: cassandra, nodes: 3 }          | expected system: cassandra
             clients: [{ name: c, max-staleness: 1s }]           | belongs under 'cluster.settings'
             clients: [{ name: c, script: [] }]                  | belongs at the top level, for example script: [
@@ -59,7 +62,7 @@ class GuessesTest {
             clients: [{ name: c, workload: { register: { keys: [a, b] } } }] | for example keys:
             cluster: { protocol: quorum, replicas: 3 }          | 'nodes' is missing
             clients: 3                                          | for example clients: [{
-            faults: [{ at: 1s, type: crash }]                   | 'crash' is itself a key, for example faults:
+            faults: [{ at: 1s, type: crash }]                   | 'crash' is itself a key
             about: latency                                      | latency.read.p99
             about: latency.read.p90                             | latency.read.p99
             about: availability@c                               | only for all clients together
@@ -85,6 +88,26 @@ class GuessesTest {
         String[] lines = ScenarioReader.DECLARED.stream().filter(key -> !key.example().isEmpty() && !key.name().equals(ScenarioReader.LENIENT))
                 .map(key -> key.name() + ": " + key.example()).toArray(String[]::new);
         assertThat(Ran.of("validate", file(lines)).out()).contains(": ok");
+    }
+
+    @Test
+    void everyLineOfTheSheetLoads() throws IOException {
+        String sheet = String.join("\n", ExampleSheet.lines());
+        List<String> entries = List.of(sheet.replaceAll("(?m)^(#.*)?\n", "").split("\n(?! )", -1));
+        String lists = String.join("\n", entries.stream().filter(one -> one.startsWith("clients:")).toList());
+        for (String entry : entries) {
+            String[] needs = entry.split("# with ", -1);
+            String client = "clients: [{ name: c, " + (needs.length > 1 ? needs[1] : "workload: register") + " }]";
+            String file = file("duration: 10s", entry.startsWith("cluster:") ? client : lists, "faults: [{ at: 1s, crash: n1 }]", entry);
+            assertThat(Ran.of("validate", file).out()).as(entry).contains(": ok");
+        }
+        assertThat(Ran.of("help", "validate").out().lines()).containsSequence(ExampleSheet.lines());
+    }
+
+    @Test
+    void errorsShowOnlyTheirOwnExamplesAndEachOnce() throws IOException {
+        assertThat(Ran.of("run", file("faults: [{ at: 1s, disk: { nodes: n1, latency: 1s } }]")).err())
+                .containsOnlyOnce("slow: 80ms").doesNotContain("crash:", "cluster:");
     }
 
     @Test

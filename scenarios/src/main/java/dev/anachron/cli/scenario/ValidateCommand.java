@@ -45,7 +45,7 @@ public final class ValidateCommand extends Subcommand {
             out.println(file + ": ok");
             return true;
         } catch (InvalidScenarioException e) {
-            e.problems().forEach(out::println);
+            ExampleSheet.printProblems(e, out, spec.commandLine().getErr());
         } catch (UnknownScenarioException e) {
             out.println(e.getMessage());
         }

@@ -1,7 +1,9 @@
 package dev.anachron.load.document;
 
-import dev.anachron.load.section.LatencyReader;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import dev.anachron.load.Problem;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.knob.KnobsReader;
@@ -66,6 +68,16 @@ public final class KeyAdvice {
         }
     }
 
+    /** The keys that lead to these problems in the file. */
+    public static List<List<String>> paths(Tree scenario, Catalogues catalogues, List<Problem> problems) {
+        List<Place> places = problems.stream().filter(one -> one.line() > 0).map(Problem::place).toList();
+        return new KeyAdvice(scenario, catalogues).written.stream()
+                .filter(one -> places.contains(one.entry().place()) || places.contains(one.entry().value().place())
+                        || Fields.items(one.entry().value()).stream().map(Tree::place).anyMatch(places::contains))
+                .map(one -> List.of(String.join(".", below(one.section(), one.entry().key())).split("[.]", -1)))
+                .toList();
+    }
+
     private Optional<String> advice(Mistake mistake) {
         for (Written one : written) {
             if (mistake instanceof Mistake.UnknownKey key && key.entry().equals(one.entry())) {
@@ -97,24 +109,25 @@ public final class KeyAdvice {
         }
         String value = Tree.textOf(one.entry().value());
         if (possible.contains(value) && hint.isEmpty() && isAction(one.section())) {
-            return Optional.of("'" + value + "' is itself a key" + declared.stream()
-                    .filter(key -> below(key.section(), key.key().name()).equals(one.section()))
-                    .findFirst().map(Declared::example).orElse(""));
+            return Optional.of("'" + value + "' is itself a key");
         }
         return places(one, name).map(text -> "it belongs " + text + hint)
                 .or(() -> places(one, name + "s").filter(text -> hint.isEmpty()).map(text -> "'" + name + "s' belongs " + text))
-                .or(() -> hint.isEmpty() && name.matches("\\p{L}[\\w-]*") ? insteadOf(one, possible) : Optional.empty());
+                .or(() -> hint.isEmpty() && name.matches("\\p{L}[\\w-]*") ? ofSystem(one) : Optional.empty());
     }
 
-    /** For a key that exists nowhere, the settings or the example that its author may be looking for. */
-    private Optional<String> insteadOf(Written one, List<String> possible) {
-        if (possible.equals(Key.names(LatencyReader.DECLARED))) {
-            return Optional.of("expected " + Nearest.oneOf(possible) + ", for example { uniform: 1ms..3ms }");
-        }
-        List<String> settings = declared.stream().filter(key -> key.section().equals(below(one.section(), "settings")))
-                .map(key -> key.key().name()).distinct().toList();
-        return settings.isEmpty() ? Optional.empty()
-                : Optional.of("expected for example " + String.join(", ", possible.stream().limit(3).toList()) + ", or under 'settings' " + Nearest.oneOf(settings) + Problems.SEE_REFERENCE);
+    /** The user of a system looks for its own settings and levels, not for those of its protocol. */
+    private Optional<String> ofSystem(Written one) {
+        return systems().findFirst().filter(system -> one.section().equals(List.of("cluster", "settings")))
+                .map(system -> system.name() + " has settings such as "
+                        + Stream.of("options", "settings").flatMap(part -> Tree.keysOf(system.part(part)).stream()).toList()
+                        + Stream.of(ConsistencyKeys.READS, ConsistencyKeys.WRITES).filter(kind -> !system.levels(kind).isEmpty())
+                                .map(kind -> "; a client's 'consistency." + kind + "' is " + Nearest.oneOf(system.levels(kind)))
+                                .collect(Collectors.joining()));
+    }
+
+    private Stream<SystemProfile> systems() {
+        return named(SystemInPlace.KEY).filter(SystemProfile.NAMES::contains).map(name -> SystemProfile.named(name, new Place(name, 1, 1)));
     }
 
     /** The nearest places that take this key and do not have it yet. */
@@ -188,7 +201,7 @@ public final class KeyAdvice {
         return switch (defined) {
             case SETTINGS -> Syntax.keys(Stream.concat(
                     named("protocol").map(schema::settingsOf),
-                    named(SystemInPlace.KEY).filter(SystemProfile.NAMES::contains).map(name -> schema.settingsOf(SystemProfile.named(name, new Place(name, 1, 1)))))
+                    systems().map(schema::settingsOf))
                     .flatMap(List::stream).toList());
             case WORKLOAD -> ScenarioSchema.workload(catalogues.workloads().stream().filter(kind -> named("workload").anyMatch(kind.name()::equals)).toList());
             case FAULT -> FaultsReader.syntax(catalogues.faults());

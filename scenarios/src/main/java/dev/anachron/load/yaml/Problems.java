@@ -22,7 +22,7 @@ public final class Problems {
     private static final int AT_MOST = 100;
 
     /** Follows a list of names that was cut short. */
-    public static final String SEE_REFERENCE = "; the manual's reference lists all";
+    public static final String SEE_REFERENCE = "; docs/reference lists all";
 
     private final Set<Problem> found = new LinkedHashSet<>();
     private final Set<Problem> notices = new LinkedHashSet<>();
