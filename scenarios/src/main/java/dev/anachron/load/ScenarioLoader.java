@@ -449,7 +449,11 @@ public final class ScenarioLoader {
             }
         }
         KeyAdvice.give(root, catalogues, problems);
-        found.throwIfAny();
+        try {
+            found.throwIfAny();
+        } catch (InvalidScenarioException e) {
+            throw new InvalidScenarioException(e.problems(), KeyAdvice.paths(root, catalogues, e.problems()));
+        }
         return variants;
     }
 
