@@ -76,7 +76,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                         .flatMap(this::amongNodes))
                 .flatMap(this::bottleneck)
                 .or(() -> overload(time))
-.or(this::shortTimeOut)
+                .or(this::shortTimeOut)
                 .map(List::of)
                 .or(() -> failover(outage)
                         .map(text -> Stream.concat(Stream.of(text), timer(time)).toList()))
@@ -84,12 +84,17 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
     }
 
     /** No request of the wait may have been answered, so none has a critical path. */
-private Optional<String> overload(Interval time) {
-return story.all(Path.Queue.class).filter(queue -> 3 * queue.longestNanos() > time.nanos() && Findings.number(judged, "queue-growth") > 0 && judged.run().faults().isEmpty()).findFirst()
-.map(queue -> queue.node() + " could not keep up: a message waited " + SimTime.length(queue.longestNanos()) + " in its queue.");
-}
+    private Optional<String> overload(Interval time) {
+        return story.all(Path.Queue.class)
+                .filter(queue -> 3 * queue.longestNanos() > time.nanos()
+                        && Findings.number(judged, "queue-growth") > 0
+                        && judged.run().faults().isEmpty())
+                .findFirst()
+                .map(queue -> queue.node() + " could not keep up: a message waited "
+                        + SimTime.length(queue.longestNanos()) + " in its queue.");
+    }
 
-/** A wait that ended with a timer needs both what went wrong and the timer. */
+    /** A wait that ended with a timer needs both what went wrong and the timer. */
     private List<String> obstacles(Claims steps, Interval time) {
         List<Claim> telling = steps.list().stream()
                 .filter(one -> !(one instanceof TimeSpent)

@@ -105,6 +105,8 @@ final class ResultSentences {
 
     /** Why a run is vacuous. A remedy may be the very reason that a fault changes nothing. */
     static String vacuity(Judged judged) {
-        return judged.undisturbed() ? "no fault had an effect" : judged.vacuity().get(0);
+        return judged.undisturbed()
+                ? "no fault had an effect"
+                : judged.vacuity().get(0);
     }
 }

@@ -296,7 +296,8 @@ public record Judged(
         boolean told = findings.stream().anyMatch(this::explains);
         // A variant that fails tells all these stories, so that of its answer must be among them.
         Stream<Finding> asked = Stream.ofNullable(selected)
-                .filter(one -> refuted() && !findings.contains(one)
+                .filter(one -> refuted()
+                        && !findings.contains(one)
                         && one.checker().equals(variant.setup().measuring().about()))
                 .filter(one -> !variant.expects(one.checker()));
         return Stream.concat(
@@ -338,7 +339,8 @@ public record Judged(
                 .filter(limit -> limit.checker().equals(name))
                 .findFirst()
                 .or(() -> Limits.measure(name)
-                        .flatMap(measure -> limit(new Limit(measure, name, number -> number == 0 && !measure.moreIsBetter()))))
+                        .flatMap(measure -> limit(new Limit(
+                                measure, name, number -> number == 0 && !measure.moreIsBetter()))))
                 .filter(this::hasStory);
     }
 

@@ -1,10 +1,9 @@
 package dev.anachron.cli;
 
-import dev.anachron.cli.scenario.ExampleSheet;
-import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
-import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_HEADER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_HEADER;
 
 import dev.anachron.cli.bench.BenchCommand;
 import dev.anachron.cli.check.CheckCommand;
@@ -17,6 +16,7 @@ import dev.anachron.cli.result.ReportCommand;
 import dev.anachron.cli.result.TestCommand;
 import dev.anachron.cli.result.VerifyCommand;
 import dev.anachron.cli.run.RunCommand;
+import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.cli.scenario.ListCommand;
 import dev.anachron.cli.scenario.NewCommand;
 import dev.anachron.cli.scenario.ShowCommand;
@@ -163,7 +163,10 @@ final class Anachron {
         }
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
         line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
-        line.getHelpSectionMap().put(SECTION_KEY_HEADER, help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
+        line.getHelpSectionMap()
+                .put(
+                        SECTION_KEY_HEADER,
+                        help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
         CommandLine validate = line.getSubcommands().get("validate");
         if (validate != null) {
             validate.getHelpSectionMap().put(SECTION_KEY_FOOTER, Anachron::footerWithSheet);

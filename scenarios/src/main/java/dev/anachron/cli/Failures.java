@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.base.ControlCharacters;
+import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.export.NotExportableException;

@@ -452,7 +452,8 @@ public final class ScenarioLoader {
         try {
             found.throwIfAny();
         } catch (InvalidScenarioException e) {
-            throw new InvalidScenarioException(e.problems(), KeyAdvice.paths(root, catalogues, e.problems()));
+            throw new InvalidScenarioException(
+                    e.problems(), KeyAdvice.paths(root, catalogues, e.problems()));
         }
         return variants;
     }

@@ -105,7 +105,7 @@ class EarnedNumbersTest {
         assertThat(ran.out())
                 .contains(
                         "nothing put lost-writes to the test",
-                        "No acknowledged write was lost (all writes failed), but nothing put it to the test.");
+                        "No acknowledged write was lost (all writes failed), but nothing put lost-writes to the test.");
     }
 
     @Test

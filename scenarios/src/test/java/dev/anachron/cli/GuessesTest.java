@@ -1,8 +1,8 @@
 package dev.anachron.cli;
 
-import dev.anachron.cli.scenario.ExampleSheet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.InvalidScenarioException;
@@ -101,11 +101,17 @@ class GuessesTest {
     void everyLineOfTheSheetLoads() throws IOException {
         String sheet = String.join("\n", ExampleSheet.lines());
         List<String> entries = List.of(sheet.replaceAll("(?m)^(#.*)?\n", "").split("\n(?! )", -1));
-        String lists = String.join("\n", entries.stream().filter(one -> one.startsWith("clients:")).toList());
+        String lists = String.join(
+                "\n", entries.stream().filter(one -> one.startsWith("clients:")).toList());
         for (String entry : entries) {
             String[] needs = entry.split("# with ", -1);
-            String client = "clients: [{ name: c, " + (needs.length > 1 ? needs[1] : "workload: register") + " }]";
-            String file = file("duration: 10s", entry.startsWith("cluster:") ? client : lists, "faults: [{ at: 1s, crash: n1 }]", entry);
+            String client = "clients: [{ name: c, "
+                    + (needs.length > 1 ? needs[1] : "workload: register") + " }]";
+            String file = file(
+                    "duration: 10s",
+                    entry.startsWith("cluster:") ? client : lists,
+                    "faults: [{ at: 1s, crash: n1 }]",
+                    entry);
             assertThat(Ran.of("validate", file).out()).as(entry).contains(": ok");
         }
         assertThat(Ran.of("help", "validate").out().lines()).containsSequence(ExampleSheet.lines());
@@ -113,8 +119,10 @@ class GuessesTest {
 
     @Test
     void errorsShowOnlyTheirOwnExamplesAndEachOnce() throws IOException {
-        assertThat(Ran.of("run", file("faults: [{ at: 1s, disk: { nodes: n1, latency: 1s } }]")).err())
-                .containsOnlyOnce("slow: 80ms").doesNotContain("crash:", "cluster:");
+        assertThat(Ran.of("run", file("faults: [{ at: 1s, disk: { nodes: n1, latency: 1s } }]"))
+                        .err())
+                .containsOnlyOnce("slow: 80ms")
+                .doesNotContain("crash:", "cluster:");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.cli.Ran;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReasonFirstTest {
     @TempDir
     private Path out;
+
+    @Test
+    void aWritersSingleLevelGetsANotice() {
+        assertThat(Ran.of("validate", "src/test/resources/dev/anachron/answers/single-level.yaml")
+                        .err())
+                .contains("consistency: { writes: all }");
+    }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -32,6 +40,8 @@ class ReasonFirstTest {
             blackout            | 3 | The store answered like a single copy | until the run ended | reads were answered
             failover            | 3 | The leader n1 went down, and n2 took over 145 ms later | c's retry timer | RetryDue
             isolated-leader     | 3 | The leader n1 was cut off by a partition | Without the partition | unavailable-for
+            processor-overload  | 3 | n2 could not keep up | overloaded | timer
+            never-elected       | 3 | n1, n2 and n3 began a new term | none of 8 | unavailable-for
             batches             | 2 | The main cost was writing to disk | 99 % of writes | timer
             throughput          | 3 | The main cost was writing to disk | 14.7/s | latency.write
             """)

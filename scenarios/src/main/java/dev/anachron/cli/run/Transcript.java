@@ -1,8 +1,8 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.check.MeasureSentences;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.LevelMap;
@@ -183,7 +183,10 @@ public final class Transcript {
         }
         for (Finding finding : judged.unanswered()) {
             Measured measured = judged.measured(finding.checker());
-            line("  why " + MeasureSentences.clause(finding.checker(), measured.value(), measured.unit(), judged.dossier()) + ":");
+            line("  why "
+                    + MeasureSentences.clause(
+                            finding.checker(), measured.value(), measured.unit(), judged.dossier())
+                    + ":");
             story(judged, finding, finding.equals(first));
             stories.add(story(judged, finding));
         }

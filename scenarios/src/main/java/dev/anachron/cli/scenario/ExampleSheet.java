@@ -2,6 +2,7 @@ package dev.anachron.cli.scenario;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.text.Resources;
+
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -14,7 +15,8 @@ public final class ExampleSheet {
     }
 
     /** Prints the problems, and then the examples for their sections. */
-    public static void printProblems(InvalidScenarioException invalid, PrintWriter out, PrintWriter err) {
+    public static void printProblems(
+            InvalidScenarioException invalid, PrintWriter out, PrintWriter err) {
         invalid.problems().forEach(out::println);
         out.flush();
         if (invalid.paths().isEmpty()) {
@@ -22,7 +24,9 @@ public final class ExampleSheet {
         }
         for (String paragraph : String.join("\n", lines()).split("\n\n", -1)) {
             List<String> lines = paragraph.lines().toList();
-            List<String> wanted = invalid.paths().stream().flatMap(path -> select(lines, path).stream()).toList();
+            List<String> wanted = invalid.paths().stream()
+                    .flatMap(path -> select(lines, path).stream())
+                    .toList();
             if (!wanted.isEmpty()) {
                 err.println();
                 lines.stream().filter(wanted::contains).forEach(err::println);
@@ -34,11 +38,13 @@ public final class ExampleSheet {
 
     /** Nothing for another section, and of the faults only the kind that the path names. */
     private static List<String> select(List<String> lines, List<String> path) {
-        if (path.stream().noneMatch(key -> lines.stream().anyMatch(line -> line.startsWith(key + ":")))) {
+        if (path.stream()
+                .noneMatch(key -> lines.stream().anyMatch(line -> line.startsWith(key + ":")))) {
             return List.of();
         }
         List<String> kind = lines.stream()
-                .filter(line -> line.equals("faults:") || path.stream().anyMatch(key -> line.contains("for: 2s, " + key + ":")))
+                .filter(line -> line.equals("faults:")
+                        || path.stream().anyMatch(key -> line.contains("for: 2s, " + key + ":")))
                 .toList();
         return kind.size() > 1 ? kind : lines;
     }

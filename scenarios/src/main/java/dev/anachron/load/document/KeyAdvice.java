@@ -1,29 +1,30 @@
 package dev.anachron.load.document;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.anachron.load.Problem;
-import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.section.ToldReader;
-import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.section.FinalReadsReader;
-import java.util.List;
-import dev.anachron.load.systems.ConsistencyKeys;
-import java.util.Optional;
 import dev.anachron.load.section.MeasureReader;
-import dev.anachron.text.Nearest;
-import java.util.ArrayList;
+import dev.anachron.load.section.ToldReader;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemInPlace;
-import dev.anachron.text.Place;
-import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Mistake;
+import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Key;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells from the declared keys where a misplaced key belongs, and what a value of the wrong shape should look like. */
 public final class KeyAdvice {
@@ -31,7 +32,8 @@ public final class KeyAdvice {
     private static final int MOST_PLACES = 2;
 
     /** Their keys have common names, but are hardly meant in another section. */
-    private static final List<String> SPECIAL = List.of("nemesis", KnobsReader.KEY, ToldReader.QUESTIONS, FinalReadsReader.KEY);
+    private static final List<String> SPECIAL =
+            List.of("nemesis", KnobsReader.KEY, ToldReader.QUESTIONS, FinalReadsReader.KEY);
 
     private final Catalogues catalogues;
     private final List<Written> written = new ArrayList<>();
@@ -42,15 +44,20 @@ public final class KeyAdvice {
 
     private record Declared(List<String> section, Key key) {
         boolean is(Written one) {
-            return section.equals(one.section()) && key.name().equals(one.entry().key());
+            return section.equals(one.section())
+                    && key.name().equals(one.entry().key());
         }
 
         String example() {
-            return key.example().isEmpty() ? "" : ", for example " + key.name() + ": " + key.example();
+            return key.example().isEmpty()
+                    ? ""
+                    : ", for example " + key.name() + ": " + key.example();
         }
 
         String place() {
-            return (section.isEmpty() ? "at the top level" : "under '" + String.join(".", section) + "'")
+            return (section.isEmpty()
+                            ? "at the top level"
+                            : "under '" + String.join(".", section) + "'")
                     + example();
         }
     }
@@ -69,21 +76,34 @@ public final class KeyAdvice {
     }
 
     /** The keys that lead to these problems in the file. */
-    public static List<List<String>> paths(Tree scenario, Catalogues catalogues, List<Problem> problems) {
-        List<Place> places = problems.stream().filter(one -> one.line() > 0).map(Problem::place).toList();
-        return new KeyAdvice(scenario, catalogues).written.stream()
-                .filter(one -> places.contains(one.entry().place()) || places.contains(one.entry().value().place())
-                        || Fields.items(one.entry().value()).stream().map(Tree::place).anyMatch(places::contains))
-                .map(one -> List.of(String.join(".", below(one.section(), one.entry().key())).split("[.]", -1)))
+    public static List<List<String>> paths(
+            Tree scenario, Catalogues catalogues, List<Problem> problems) {
+        List<Place> places = problems.stream()
+                .filter(one -> one.line() > 0)
+                .map(Problem::place)
                 .toList();
+        return new KeyAdvice(scenario, catalogues)
+                .written.stream()
+                        .filter(one -> places.contains(one.entry().place())
+                                || places.contains(one.entry().value().place())
+                                || Fields.items(one.entry().value()).stream()
+                                        .map(Tree::place)
+                                        .anyMatch(places::contains))
+                        .map(one -> List.of(String.join(
+                                        ".", below(one.section(), one.entry().key()))
+                                .split("[.]", -1)))
+                        .toList();
     }
 
     private Optional<String> advice(Mistake mistake) {
         for (Written one : written) {
             if (mistake instanceof Mistake.UnknownKey key && key.entry().equals(one.entry())) {
-                return misplaced(one, key.possible()).map(text -> "unknown key " + Text.quoted(one.entry().key()) + " here; " + text);
+                return misplaced(one, key.possible())
+                        .map(text ->
+                                "unknown key " + Text.quoted(one.entry().key()) + " here; " + text);
             }
-            if (mistake instanceof Mistake.WrongShape shape && shape.value().equals(one.entry().value())) {
+            if (mistake instanceof Mistake.WrongShape shape
+                    && shape.value().equals(one.entry().value())) {
                 return misshapen(one, shape.expected());
             }
         }
@@ -92,65 +112,98 @@ public final class KeyAdvice {
 
     private Optional<String> misshapen(Written one, String expected) {
         Tree value = one.entry().value();
-        String text = Text.quoted(one.entry().key()) + " is " + value.kind() + "; expected " + expected;
-        String about = one.entry().key().equals(MeasureReader.KEY) ? "; the name of a measure belongs under 'about'" : "";
+        String text =
+                Text.quoted(one.entry().key()) + " is " + value.kind() + "; expected " + expected;
+        String about = one.entry().key().equals(MeasureReader.KEY)
+                ? "; the name of a measure belongs under 'about'"
+                : "";
         return declared.stream()
-                .filter(key -> key.is(one) && (!key.example().isEmpty() || key.key().value() instanceof Syntax.Single))
+                .filter(key -> key.is(one)
+                        && (!key.example().isEmpty() || key.key().value() instanceof Syntax.Single))
                 .findFirst()
-                .map(key -> text + (key.example().isEmpty() ? ". " + key.key().meaning() : key.example() + about));
+                .map(key -> text
+                        + (key.example().isEmpty()
+                                ? ". " + key.key().meaning()
+                                : key.example() + about));
     }
 
     private Optional<String> misplaced(Written one, List<String> possible) {
         String name = one.entry().key();
         String hint = Nearest.hint(name, possible);
         if (one.section().equals(List.of("clients", ConsistencyKeys.KEY)) && hint.isEmpty()) {
-            return Optional.of("expected " + Nearest.oneOf(possible) + "; only a script can choose a level per object, for example"
+            return Optional.of("expected " + Nearest.oneOf(possible)
+                    + "; only a script can choose a level per object, for example"
                     + " script: [{ at: 1s, client: c, read: x, consistency: eventual }]");
         }
         String value = Tree.textOf(one.entry().value());
         if (possible.contains(value) && hint.isEmpty() && isAction(one.section())) {
             return Optional.of("'" + value + "' is itself a key");
         }
-        return places(one, name).map(text -> "it belongs " + text + hint)
-                .or(() -> places(one, name + "s").filter(text -> hint.isEmpty()).map(text -> "'" + name + "s' belongs " + text))
-                .or(() -> hint.isEmpty() && name.matches("\\p{L}[\\w-]*") ? ofSystem(one) : Optional.empty());
+        return places(one, name)
+                .map(text -> "it belongs " + text + hint)
+                .or(() -> places(one, name + "s")
+                        .filter(text -> hint.isEmpty())
+                        .map(text -> "'" + name + "s' belongs " + text))
+                .or(() -> hint.isEmpty() && name.matches("\\p{L}[\\w-]*")
+                        ? ofSystem(one)
+                        : Optional.empty());
     }
 
     /** The user of a system looks for its own settings and levels, not for those of its protocol. */
     private Optional<String> ofSystem(Written one) {
-        return systems().findFirst().filter(system -> one.section().equals(List.of("cluster", "settings")))
+        return systems()
+                .findFirst()
+                .filter(system -> one.section().equals(List.of("cluster", "settings")))
                 .map(system -> system.name() + " has settings such as "
-                        + Stream.of("options", "settings").flatMap(part -> Tree.keysOf(system.part(part)).stream()).toList()
-                        + Stream.of(ConsistencyKeys.READS, ConsistencyKeys.WRITES).filter(kind -> !system.levels(kind).isEmpty())
-                                .map(kind -> "; a client's 'consistency." + kind + "' is " + Nearest.oneOf(system.levels(kind)))
+                        + Stream.of("options", "settings")
+                                .flatMap(part -> Tree.keysOf(system.part(part)).stream())
+                                .toList()
+                        + Stream.of(ConsistencyKeys.READS, ConsistencyKeys.WRITES)
+                                .filter(kind -> !system.levels(kind).isEmpty())
+                                .map(kind -> "; a client's 'consistency." + kind + "' is "
+                                        + Nearest.oneOf(system.levels(kind)))
                                 .collect(Collectors.joining()));
     }
 
     private Stream<SystemProfile> systems() {
-        return named(SystemInPlace.KEY).filter(SystemProfile.NAMES::contains).map(name -> SystemProfile.named(name, new Place(name, 1, 1)));
+        return named(SystemInPlace.KEY)
+                .filter(SystemProfile.NAMES::contains)
+                .map(name -> SystemProfile.named(name, new Place(name, 1, 1)));
     }
 
     /** The nearest places that take this key and do not have it yet. */
     private Optional<String> places(Written one, String name) {
         List<Declared> fitting = declared.stream()
-                .filter(key -> key.key().name().equals(name) && isPlausible(key, one) && written.stream().noneMatch(key::is))
+                .filter(key -> key.key().name().equals(name)
+                        && isPlausible(key, one)
+                        && written.stream().noneMatch(key::is))
                 .toList();
         int nearest = fitting.stream().mapToInt(key -> shared(key, one)).max().orElse(0);
-        List<String> places = fitting.stream().filter(key -> shared(key, one) == nearest).map(Declared::place).distinct().toList();
-        return places.isEmpty() || places.size() > MOST_PLACES ? Optional.empty() : Optional.of(String.join("; or ", places));
+        List<String> places = fitting.stream()
+                .filter(key -> shared(key, one) == nearest)
+                .map(Declared::place)
+                .distinct()
+                .toList();
+        return places.isEmpty() || places.size() > MOST_PLACES
+                ? Optional.empty()
+                : Optional.of(String.join("; or ", places));
     }
 
     private static boolean isPlausible(Declared key, Written one) {
         List<String> section = key.section();
-        if (section.equals(one.section()) || (key.key().value() instanceof Syntax.Single single && single.only()
-                && !single.words().contains(Tree.textOf(one.entry().value())))) {
+        if (section.equals(one.section())
+                || (key.key().value() instanceof Syntax.Single single
+                        && single.only()
+                        && !single.words().contains(Tree.textOf(one.entry().value())))) {
             return false;
         }
         if (shared(key, one) == section.size() || section.equals(List.of("cluster", "settings"))) {
             return true;
         }
         if (shared(key, one) == 0) {
-            return section.size() == 1 && !isAction(one.section()) && !SPECIAL.contains(section.get(0));
+            return section.size() == 1
+                    && !isAction(one.section())
+                    && !SPECIAL.contains(section.get(0));
         }
         // Faults and steps have many kinds, and a key of another kind is not meant.
         return shared(key, one) == one.section().size() && !isAction(section);
@@ -199,11 +252,16 @@ public final class KeyAdvice {
     private Syntax definition(Syntax.Defined defined) {
         ScenarioSchema schema = new ScenarioSchema(catalogues);
         return switch (defined) {
-            case SETTINGS -> Syntax.keys(Stream.concat(
-                    named("protocol").map(schema::settingsOf),
-                    systems().map(schema::settingsOf))
-                    .flatMap(List::stream).toList());
-            case WORKLOAD -> ScenarioSchema.workload(catalogues.workloads().stream().filter(kind -> named("workload").anyMatch(kind.name()::equals)).toList());
+            case SETTINGS ->
+                Syntax.keys(Stream.concat(
+                                named("protocol").map(schema::settingsOf),
+                                systems().map(schema::settingsOf))
+                        .flatMap(List::stream)
+                        .toList());
+            case WORKLOAD ->
+                ScenarioSchema.workload(catalogues.workloads().stream()
+                        .filter(kind -> named("workload").anyMatch(kind.name()::equals))
+                        .toList());
             case FAULT -> FaultsReader.syntax(catalogues.faults());
             case EXPECT -> Syntax.keys(schema.promises());
             case LATENCY, PROTOCOL, PUBLISHED, VARIANT -> Syntax.any();
@@ -211,8 +269,12 @@ public final class KeyAdvice {
     }
 
     private Stream<String> named(String key) {
-        return written.stream().map(Written::entry).filter(entry -> entry.key().equals(key))
-                .flatMap(entry -> Stream.concat(Stream.of(Tree.textOf(entry.value())), Tree.keysOf(entry.value()).stream()));
+        return written.stream()
+                .map(Written::entry)
+                .filter(entry -> entry.key().equals(key))
+                .flatMap(entry -> Stream.concat(
+                        Stream.of(Tree.textOf(entry.value())),
+                        Tree.keysOf(entry.value()).stream()));
     }
 
     private static List<String> below(List<String> section, String key) {

@@ -56,15 +56,21 @@ public final class Consistency {
                     reader.read(both, ConsistencyKeys.WRITES, writes));
         }
         ConsistencyLevel level = reader.read(client, ConsistencyKeys.KEY, reads);
-if (tree != null && writes.indexOf(level) > 0 && neverReads(client)) {
-client.problems().notice(tree.place(), "a single level is that of reads, and this client only writes; write consistency: { writes: " + level.text() + " }");
-}
-return new Levels(level, writes.get(0));
-}
+        if (tree != null && writes.indexOf(level) > 0 && neverReads(client)) {
+            client.problems()
+                    .notice(
+                            tree.place(),
+                            "a single level is that of reads, and this client only writes; write consistency: { writes: "
+                                    + level.text() + " }");
+        }
+        return new Levels(level, writes.get(0));
+    }
 
-private static boolean neverReads(Fields client) {
-return Tree.entriesOf(client.find("workload")).stream().anyMatch(kind -> kind.value() instanceof Tree.Mapping settings && Tree.textOf(settings.value("reads")).matches("0 ?%?"));
-}
+    private static boolean neverReads(Fields client) {
+        return Tree.entriesOf(client.find("workload")).stream()
+                .anyMatch(kind -> kind.value() instanceof Tree.Mapping settings
+                        && Tree.textOf(settings.value("reads")).matches("0 ?%?"));
+    }
 
     /** The level of a single operation; null if it has none. */
     static @Nullable ConsistencyLevel level(

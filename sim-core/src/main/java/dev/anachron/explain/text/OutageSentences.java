@@ -28,10 +28,15 @@ import java.util.stream.Collectors;
 /** The sentences for each {@link OutageClaim}, without their full stops. */
 record OutageSentences(Notation say) {
     private static final int PARTS_AT_MOST = 4;
-    private static final Map<String, String> TIMERS = Map.of(
-            "RetryDue", "retry timer",
-            "HeartbeatDue", "next heartbeat",
-            "ElectionCheck", "election timer");
+
+    private static String timer(String name) {
+        return switch (name) {
+            case "RetryDue" -> "retry timer";
+            case "HeartbeatDue" -> "next heartbeat";
+            case "ElectionCheck" -> "election timer";
+            default -> "timer";
+        };
+    }
 
     String of(OutageClaim claim) {
         if (claim instanceof RollCall call) {
@@ -113,9 +118,7 @@ record OutageSentences(Notation say) {
                     case WORK -> " of work at " + who;
                     case DISK -> " for the disk of " + who;
                     case PAUSE -> " in a pause of " + who;
-                    case TIMER ->
-                        " for " + who + "'s "
-                                + TIMERS.getOrDefault(String.join(" ", part.names()), "timer");
+                    case TIMER -> " for " + who + "'s " + timer(String.join(" ", part.names()));
                     case OTHER -> " that the trace does not explain";
                 };
     }
