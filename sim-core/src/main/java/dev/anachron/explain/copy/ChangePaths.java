@@ -256,7 +256,7 @@ final class ChangePaths {
         }
     }
 
-    /** Tells from where some nodes got an older version after a moment. */
+    /** Tells from where some nodes got an older version after a moment. A node that also got it then is no source. */
     void tellOlder(long sinceNanos, BiPredicate<NodeId, Version> concerned) {
         if (!(copies.presence() instanceof VersionPresence versions)
                 || copies.gains.keySet().stream().noneMatch(copies::got)) {
@@ -274,15 +274,12 @@ final class ChangePaths {
             NodeId from = !links.isEmpty() && links.get(0).input() instanceof Delivered message
                     ? message.from()
                     : null;
-            if (older != null
-                    && (from != null || noted.cause() == TraceEvent.NO_INPUT)
-                    && noted.atNanos() <= story.trace().events().endNanos()) {
-                boolean hint = from != null
-                        && versions.older
-                                .getOrDefault(noted, Collections.emptySortedSet())
-                                .contains(from);
-                story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
-            }
+            var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
+boolean hint = from != null && hints.contains(from);
+boolean source = from == null ? noted.cause() == TraceEvent.NO_INPUT : hint || facts.stream().noneMatch(one -> one.node().equals(from) && one.cause() != TraceEvent.NO_INPUT);
+if (older != null && source && noted.atNanos() <= story.trace().events().endNanos()) {
+story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
+}
         });
     }
 
