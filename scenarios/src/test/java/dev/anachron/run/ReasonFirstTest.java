@@ -42,7 +42,7 @@ class ReasonFirstTest {
             isolated-leader     | 3 | The leader n1 was cut off by a partition | Without the partition | unavailable-for
             processor-overload  | 3 | n2 could not keep up | overloaded | timer
             never-elected       | 3 | n1, n2 and n3 began a new term | none of 8 | unavailable-for
-            expired-tombstone   | 3 | After the crash | (no tombstone). n3 still had | x=1 from n2
+            expired-tombstone   | 3 | After the crash at 1.000 s, n3 still had | (no tombstone) | x=1 from n2
             batches             | 2 | The main cost was writing to disk | 99 % of writes | timer
             throughput          | 3 | The main cost was writing to disk | 14.7/s | latency.write
             """)

@@ -43,7 +43,7 @@ public record Benchmark(String name, String what, Setup setup, long seed) {
     /** The scenario as written, without its variants. */
     private static Benchmark shipped(String name, String what) {
         try {
-            Scenario scenario = ScenarioLoader.load(new Library().find(name), Overrides.NONE)
+            Scenario scenario = ScenarioLoader.load(new Library().find(name), SweepTiming.FULL_LOAD)
                     .scenario();
             return new Benchmark(name, what, scenario.variants().get(0).setup(), scenario.seed());
         } catch (UnknownScenarioException | InvalidScenarioException e) {

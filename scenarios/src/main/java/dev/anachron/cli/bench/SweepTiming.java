@@ -32,7 +32,10 @@ public final class SweepTiming {
     /** The best-known scenario: five variants with ten simulated seconds each. */
     public static final String SCENARIO = "dethroned-leader";
 
-    private static final RunLimits LIMITS = new RunLimits(Long.MAX_VALUE, 60_000_000_000L);
+    /** Both clients work from the start, so that figures of different versions compare. */
+static final Overrides FULL_LOAD = new Overrides(List.of("clients.c2.from=0s"), null, List.of());
+
+private static final RunLimits LIMITS = new RunLimits(Long.MAX_VALUE, 60_000_000_000L);
     private static final double NANOS = 1e9;
     /**
      * The warm-up takes this many times as long as one measurement, since Java compiles during the
@@ -115,7 +118,7 @@ public final class SweepTiming {
 
     private static Trials trials() {
         try {
-            return new Experiment(new Library().find(SCENARIO), Overrides.NONE, LIMITS).trials();
+            return new Experiment(new Library().find(SCENARIO), FULL_LOAD, LIMITS).trials();
         } catch (UnknownScenarioException | InvalidScenarioException e) {
             throw new IllegalStateException("a scenario of the library cannot be read", e);
         }
