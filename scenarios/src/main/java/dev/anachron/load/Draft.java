@@ -1,5 +1,6 @@
 package dev.anachron.load;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
@@ -7,6 +8,7 @@ import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
@@ -256,5 +258,22 @@ public final class Draft {
 
     private static @Nullable String text(Tree tree) {
         return tree instanceof Scalar scalar ? scalar.text() : null;
+    }
+
+    /** The scenario up to a moment. */
+    public Draft until(Setup setup, long endNanos) {
+        Draft draft = withText(
+                "duration", Quantities.durationText(Math.max(SimTime.MICRO, endNanos + 1)));
+        for (int i = setup.faults().size(); i >= 1; i--) {
+            draft = setup.faults().get(i - 1).atNanos() > endNanos
+                    ? draft.without("faults." + i)
+                    : draft;
+        }
+        for (int i = setup.script().size(); i >= 1; i--) {
+            draft = setup.script().get(i - 1).atNanos() > endNanos
+                    ? draft.without("script." + i)
+                    : draft;
+        }
+        return draft.size("script") == 0 ? draft.without("script") : draft;
     }
 }

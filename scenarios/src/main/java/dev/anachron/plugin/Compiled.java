@@ -52,6 +52,11 @@ final class Compiled implements AutoCloseable {
         }
 
         @Override
+        public boolean isNameCompatible(String type, Kind kind) {
+            return kind == Kind.SOURCE && !type.endsWith("-info"); // students rename their files
+        }
+
+        @Override
         public CharSequence getCharContent(boolean ignoreEncodingErrors) {
             return text;
         }

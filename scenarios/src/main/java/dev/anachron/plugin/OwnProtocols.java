@@ -10,6 +10,7 @@ import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Settings;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -153,15 +154,22 @@ public final class OwnProtocols implements AutoCloseable {
 
     private void load(List<Path> places) throws UnusableProtocolException {
         for (Path given : places) {
-            Path place = Submission.codeIn(given);
-            code.add(place);
-            Program program = Program.in(place);
-            if (program != null) {
-                add(place, protocolOf(place, program.with(arguments)));
-            } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
-                throw new UnusableProtocolException(place, "it is given twice");
-            } else {
-                addJava(place, classesOf(place));
+            Path submission = SourceZip.unpacked(given);
+            try {
+                Path place = Submission.codeIn(submission);
+                code.add(place);
+                Program program = Program.in(place);
+                if (program != null) {
+                    add(place, protocolOf(place, program.with(arguments)));
+                } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
+                    throw new UnusableProtocolException(place, "it is given twice");
+                } else {
+                    addJava(place, classesOf(place));
+                }
+            } catch (UnusableProtocolException e) {
+                String why = e.reason().replace(submission + File.separator, "");
+                boolean asGiven = submission.equals(given) || e.isOfMachine();
+                throw asGiven ? e : new UnusableProtocolException(given, why);
             }
         }
         if (!found.isEmpty()) {

@@ -67,7 +67,6 @@ record Place(Path given, Path classes, List<Path> jars) {
         List<JarChecksum> all = new ArrayList<>();
         try {
             for (Path jar : classPath().stream().filter(Files::isRegularFile).toList()) {
-
                 all.add(new JarChecksum(
                         String.valueOf(jar.getFileName()), Sha256.of(Files.readAllBytes(jar))));
             }

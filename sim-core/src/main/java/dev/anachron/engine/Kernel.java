@@ -45,6 +45,7 @@ final class Kernel implements ProcessContext.Supervisor {
     final Processes processes = new Processes();
     final Transport transport;
     final FaultSchedule faults;
+    boolean endsAtBrokenRule;
 
     private final long seed;
     private final RandomStream random;
@@ -79,6 +80,7 @@ final class Kernel implements ProcessContext.Supervisor {
     /** Shows the events to an observer, which may end the run. */
     void observedBy(Observer other) {
         observer = other;
+        endsAtBrokenRule = other.endsAtBrokenRule();
         recorder.add(other);
     }
 
@@ -100,7 +102,8 @@ final class Kernel implements ProcessContext.Supervisor {
         nodes.open();
         try {
             start();
-            loop.runUntil(() -> overseer != null && endsEarly(overseer));
+            loop.runUntil(() -> (overseer != null && endsEarly(overseer))
+                    || (endsAtBrokenRule && recorder.hasBrokenRule() && loop.isInstantOver()));
             loop.idleToEnd();
             return finish(trace);
         } finally {

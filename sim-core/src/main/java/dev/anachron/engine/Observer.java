@@ -51,6 +51,10 @@ public interface Observer {
         return false;
     }
 
+    default boolean endsAtBrokenRule() {
+        return false;
+    }
+
     /** Whether the run may end at this moment, before its time. */
     default boolean hasSeenEnough(long nowNanos) {
         return false;

@@ -106,11 +106,17 @@ public final class Simulation {
 
     /** Runs the set-up to its end. */
     public Run run() {
+        return run(false);
+    }
+
+    /** Runs the set-up, on request only to the instant in which a node breaks a rule of steps. */
+    public Run run(boolean endsAtBrokenRule) {
         TraceStore store = stores == null ? null : stores.get();
         TraceSink sink =
                 store == null ? null : SentAsIs.before(store, setup.cluster().protocol());
         Patience patience = new Patience(watched);
         Kernel kernel = new Kernel(setup, seed, true, sink);
+        kernel.endsAtBrokenRule = endsAtBrokenRule;
         Watch watch = watched == 0 ? null : kernel.watch(patience);
         if (turn != null) {
             kernel.turn(turn);

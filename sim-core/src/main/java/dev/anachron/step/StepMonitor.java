@@ -58,6 +58,10 @@ public final class StepMonitor {
         return nodes.get(party);
     }
 
+    public boolean hasBrokenRule() {
+        return !broken.isEmpty();
+    }
+
     public CheckedSteps result() {
         Map<StepRule, Long> tests = new LinkedHashMap<>();
         BrokenRule contradiction = null;

@@ -58,7 +58,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
             whole &= Files.exists(file) && exit >= 0 && exit <= Exit.USAGE;
             String failure = exit == Exit.OK
                     ? ""
-                    : results.path("output").asString("").lines().findFirst().orElse("");
+                    : results.path("output").asString("").strip().replaceAll("\\R\\s*", " ");
             String points = results.path("score").asString("");
             table.append(Csv.row(Stream.concat(
                             Stream.of(Csv.text(student), points, remark, Csv.text(failure)),
@@ -68,7 +68,9 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                                             .path("score")
                                             .asString("")))
                     .toList()));
-            WholeFile.at(table()).write(Content.of(table.toString()));
+            // Excel needs a byte order mark for accents; plain tables spare other readers that.
+            String mark = table.chars().allMatch(c -> c < 128) ? "" : "\uFEFF";
+            WholeFile.at(table()).write(Content.of(mark + table));
             progress.accept("[" + (submissions.indexOf(code) + 1) + " of " + submissions.size()
                     + "] " + student + ": "
                     + (points.isEmpty() ? "" : points + " of " + lab.points() + " points")
@@ -77,6 +79,11 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                             : " (" + remark + "; see " + folder.resolve("grade.log") + ")"));
         }
         return whole;
+    }
+
+    static boolean mayBeCode(Path file) {
+        String documents = "html?|md|txt|pdf|docx?|xlsx?|csv|json|xml|ya?ml|png|jpe?g|db|ini";
+        return Files.isDirectory(file) || !file.toString().matches("(?i).*\\.(" + documents + ")");
     }
 
     static String student(Path code) {

@@ -134,12 +134,14 @@ public final class GradeCommand extends Subcommand {
             throw usage(
                     "--submissions takes the names and the code from its folder; leave out --student and --with");
         }
-        List<Path> all = Stream.ofNullable(folder.toFile().listFiles())
+        List<Path> files = Stream.ofNullable(folder.toFile().listFiles())
                 .flatMap(Stream::of)
                 .filter(one -> !one.getName().matches("\\..*|__MACOSX"))
                 .map(File::toPath)
                 .sorted()
                 .toList();
+        List<Path> all = files.stream().filter(ClassGrading::mayBeCode).toList();
+        files.stream().filter(one -> !all.contains(one)).forEach(one -> indented("Skipped " + one));
         if (all.isEmpty()) {
             throw usage("--submissions " + folder
                     + ": expected a folder with a file or folder for each student");

@@ -51,7 +51,7 @@ public final class Hunt {
             return true;
         }
 
-        /** Whether a round goes on beyond its runs after a broken rule, to break a promise. */
+        /** Whether a run and its round go on after a broken rule, to break a promise. */
         default boolean pursuesRules() {
             return true;
         }

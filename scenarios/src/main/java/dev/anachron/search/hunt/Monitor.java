@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Monitor implements Observer {
 
     final LivenessWatch recovery;
+    boolean endsAtBrokenRule;
 
     private final Subject subject;
     private final Shards shards;
@@ -126,6 +127,11 @@ final class Monitor implements Observer {
     }
 
     @Override
+    public boolean endsAtBrokenRule() {
+        return endsAtBrokenRule;
+    }
+
+    @Override
     public boolean needsCheckedSteps() {
         return checksSteps;
     }
@@ -208,7 +214,6 @@ final class Monitor implements Observer {
 
     @Override
     public boolean hasSeenEnough(long nowNanos) {
-
         if (breach != null || threw) {
             return true;
         }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs set-ups, and says what went wrong in them. Several threads may use it. The overseer hears of each event. */
-record Oracle(Subject subject, LongConsumer overseer) {
+record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) {
 
     /** A usual run has a few thousand. */
     private static final RunLimits USUAL = RunLimits.ofEvents(200_000);
@@ -55,7 +55,7 @@ record Oracle(Subject subject, LongConsumer overseer) {
                     Checker::name, one -> one.within(STEPS_AT_MOST), (one, same) -> one));
 
     Oracle(Subject subject) {
-        this(subject, events -> {});
+        this(subject, events -> {}, false);
     }
 
     /**
@@ -75,6 +75,7 @@ record Oracle(Subject subject, LongConsumer overseer) {
                 promises,
                 mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
                 coverage);
+        monitor.endsAtBrokenRule = endsAtBrokenRule;
         RunResult result = new BoundedRun(
                         setup, seed, limits, run -> assessed(run, setup, promises, monitor))
                 .run((same, from, limit) ->
@@ -131,6 +132,8 @@ record Oracle(Subject subject, LongConsumer overseer) {
         if (!end.exceptions().isEmpty()) {
             verdicts.putIfAbsent(NoExceptions.NAME, Verdict.unknown("An exception ended the run."));
             return new Assessment(run, verdicts, null, null);
+        } else if (endsAtBrokenRule && !end.steps().broken().isEmpty()) {
+            return new Assessment(run, ofSteps(dossier), null, null);
         }
         promises.stream()
                 .filter(monitor::hasTested)

@@ -74,7 +74,7 @@ public enum OtherOperation {
                 .map(one -> one.lasting(6 * timeoutNanos))
                 .orElse(null);
         if (setup == null
-                || !(new Oracle(subject, overseer).judge(setup, 1, null)
+                || !(new Oracle(subject, overseer, false).judge(setup, 1, null)
                         instanceof RunResult.Kept kept)) {
             return false;
         }

@@ -1,10 +1,8 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
-import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.load.Draft;
-import dev.anachron.load.yaml.Quantities;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Symptom;
@@ -31,7 +29,6 @@ final class RoundRunner {
     private static final int RUNS_AFTER_RULE = 3_000;
 
     private final Subject subject;
-    private final Oracle oracle;
     private final ExperimentReader reader;
     private final Round round;
     private final RandomStream random;
@@ -58,7 +55,6 @@ final class RoundRunner {
 
     RoundRunner(Subject subject, Round round) {
         this.subject = subject;
-        this.oracle = new Oracle(subject, events -> pulse.lazySet(pulse.get() + 1));
         this.reader = new ExperimentReader(subject);
         this.round = round;
         this.random = RandomStream.root(round.seed()).child("round " + round.index());
@@ -73,9 +69,11 @@ final class RoundRunner {
      */
     Round.Result run(BooleanSupplier goesOn, Hunt.Watcher watcher) {
         boolean all = subject.scope.all();
+        boolean endsAtRule = !watcher.pursuesRules() && subject.scope.promises().isEmpty();
+        Oracle oracle = new Oracle(subject, events -> pulse.lazySet(pulse.get() + 1), endsAtRule);
         long runs = round.runs();
         while (statistics.runs() < runs && (failedRuns.isEmpty() || all) && goesOn.getAsBoolean()) {
-            FailedRun failedRun = run(next());
+            FailedRun failedRun = run(next(), oracle);
             if (failedRun == null) {
                 continue;
             }
@@ -131,7 +129,7 @@ final class RoundRunner {
     }
 
     /** Runs an experiment; returns its run if it has a new symptom. */
-    private @Nullable FailedRun run(Experiment experiment) {
+    private @Nullable FailedRun run(Experiment experiment, Oracle oracle) {
         running = experiment;
         Setup setup = reader.setup(experiment).orElse(null);
         if (setup == null) {
@@ -163,7 +161,7 @@ final class RoundRunner {
         }
         long endNanos = rules.getOrDefault(
                 symptom.subject(), run == null ? setup.durationNanos() : run.simulatedNanos());
-        Draft cut = cut(experiment.draft(subject), setup, endNanos);
+        Draft cut = experiment.draft(subject).until(setup, endNanos);
         FailedRun bare = new FailedRun(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
         if (failedRuns.stream().anyMatch(bare::repeats)) {
             return null;
@@ -187,23 +185,6 @@ final class RoundRunner {
                 Reduction.expecting(cut, symptom, subject).yaml(),
                 broken,
                 bare.suffered());
-    }
-
-    /** The scenario up to a moment. */
-    private static Draft cut(Draft whole, Setup setup, long endNanos) {
-        Draft draft = whole.withText(
-                "duration", Quantities.durationText(Math.max(SimTime.MICRO, endNanos + 1)));
-        for (int i = setup.faults().size(); i >= 1; i--) {
-            draft = setup.faults().get(i - 1).atNanos() > endNanos
-                    ? draft.without("faults." + i)
-                    : draft;
-        }
-        for (int i = setup.script().size(); i >= 1; i--) {
-            draft = setup.script().get(i - 1).atNanos() > endNanos
-                    ? draft.without("script." + i)
-                    : draft;
-        }
-        return draft.size("script") == 0 ? draft.without("script") : draft;
     }
 
     /** Whether virtual time has gone on since this was last asked. */

@@ -1,5 +1,6 @@
 package dev.anachron.teach.grade;
 
+import dev.anachron.engine.Simulation;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
@@ -22,7 +23,6 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
 import dev.anachron.search.parallel.ThisMachine;
-import dev.anachron.spi.Settings;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design;
 import java.io.IOException;
@@ -104,9 +104,8 @@ public final class Grading {
                     ScenarioLoader.load(task.scenario(), new Overrides(sets, seed, List.of()));
             try {
                 List<Judged> runs = runs(loaded, stores);
-
                 for (Judged judged : runs) {
-                    if (!passes(judged) || breaksRule(judged)) {
+                    if (breaksRule(judged) || !passes(judged)) {
                         repeats &= hasFailed || hashes(runs).equals(hashes(runs(loaded, stores)));
                         hasFailed = true;
                         return new TaskFailure.Unmet(new FailureCause(judged), loaded);
@@ -156,9 +155,12 @@ public final class Grading {
 
     private static Judged run(Loaded loaded, Variant variant, TraceStores stores) {
         // Only the student's handlers are timed, since checkers have budgets of their own.
-        Recording watched = (setup, from, overseer) -> Watchdog.over(alive ->
-                        Recording.whole(stores).simulate(setup, from, overseer.andThen(alive)))
-                .orElseThrow(() -> new NoEndException(Watchdog.STOOD_STILL));
+        Recording watched =
+                (setup, from, overseer) -> Watchdog.over(alive -> Simulation.of(setup, from)
+                                .into(stores.store())
+                                .overseenBy(overseer.andThen(alive))
+                                .run(answersForRules(variant)))
+                        .orElseThrow(() -> new NoEndException(Watchdog.STOOD_STILL));
         RunResult result = new BoundedRun(
                         variant.setup(),
                         loaded.scenario().seed(),
@@ -258,9 +260,12 @@ public final class Grading {
     }
 
     /** A program that claims complete facts answers for all rules of steps, also those that the run need not test. */
-    private static boolean breaksRule(Judged judged) {
-        Settings settings = judged.variant().setup().cluster().settings();
-        return OwnProtocols.claimCompleteFacts(settings)
+    private static boolean answersForRules(Variant variant) {
+        return OwnProtocols.claimCompleteFacts(variant.setup().cluster().settings());
+    }
+
+    static boolean breaksRule(Judged judged) {
+        return answersForRules(judged.variant())
                 && !judged.run().trace().aftermath().steps().broken().isEmpty();
     }
 }

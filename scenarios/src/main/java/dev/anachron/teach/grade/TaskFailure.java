@@ -5,6 +5,7 @@ import dev.anachron.engine.SimulationException;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
+import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
@@ -78,8 +79,21 @@ sealed interface TaskFailure {
             this(
                     why.text(),
                     why.promise(),
-                    Draft.of(loaded.variantYaml(why.judged().variant().name())),
+                    asRun(why.judged(), loaded),
                     why.judged().run().events());
+        }
+
+        /** The hint ends where the graded run did, unless that would move the final reads. */
+        private static Draft asRun(Judged judged, Loaded loaded) {
+            Setup setup = judged.variant().setup();
+            String name = judged.variant().name();
+            Draft whole = Draft.of(loaded.variantYaml(name));
+            if (!Grading.breaksRule(judged) || setup.endsWithReads()) {
+                return whole;
+            }
+            Draft shorter = Draft.of(loaded.drawnYamls().getOrDefault(name, whole.yaml()))
+                    .until(setup, judged.run().simulatedNanos());
+            return shorter.setup().isPresent() ? shorter : whole;
         }
 
         @Override
@@ -93,8 +107,9 @@ sealed interface TaskFailure {
                         .flatMap(limit -> steps(whole, limit));
                 return new Grade.Hint(Stream.concat(cause.lines(), story).toList(), whole);
             }
+            int most = Grading.breaksRule(whole.judged()) ? SMALLER : 6 * SMALLER;
             Shrink.Budget budget = new Shrink.Budget(
-                    (int) Math.min(6 * SMALLER, EVENTS / Math.max(1, events)),
+                    (int) Math.min(most, EVENTS / Math.max(1, events)),
                     SimTime.seconds(Grading.HINT_SECONDS / 2),
                     jobs(whole.judged().variant().setup()));
             Draft smallest = Draft.of(Shrink.of(

@@ -181,6 +181,24 @@ class RaftLabTest {
                 .contains("\n0 of 5 points", cause);
     }
 
+    /** The program would end with an error at its first message after the wrong step. */
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"5b", "1b"})
+    void aTaskEndsAtItsFirstBrokenRule(String task) throws IOException {
+        Path code = python(
+                text -> text.replace("self.log = {}", "self.log = {}; self.wrong = False")
+                        .replace(
+                                "        if body[\"type\"] in",
+                                "        assert not self.wrong\n        if body[\"type\"] in")
+                        .replace(
+                                "if self.term_at(index) != entry[\"term\"]:",
+                                "self.wrong |= self.term_at(index) == entry[\"term\"] and body['previous'] + len(body['entries']) < self.last()\n            if True:"));
+        assertThat(grade(code, "ann", "--task", task).out())
+                .contains("\n0 of 5 points", "broke the rule acknowledged-entries-stay")
+                .doesNotContain("AssertionError", "chance");
+    }
+
     @Test
     @Tag("long")
     void aFixedLeaderIsToldThatNoOtherWasElected() throws Exception {

@@ -51,7 +51,9 @@ class UnattendedGradingTest {
     void aClassGetsOneTable() throws Exception {
         write("class/ann/hand in/raft.py", answering);
         write("class/ann/__MACOSX/._raft.py", "init_ok");
-        write("class/=bob.py", "def");
+        write("class/=bob.java", "class A { Zo\u00eb a; }");
+        write("class/index.html", "<html>");
+        write("class/Thumbs.db", "");
         assertThat(write(
                                 "class/cem.py",
                                 ("#!/usr/bin/env python3\n" + Files.readString(DICE))
@@ -60,11 +62,11 @@ class UnattendedGradingTest {
                         .setExecutable(true))
                 .isTrue();
         assertThat(output(grade("--submissions", "class"), 0))
-                .contains("[2 of 3] ann: 20 of 20 points");
+                .contains("[2 of 3] ann: 20 of 20 points", "Skipped class/index.html");
         assertThat(Files.readAllLines(folder.resolve("out/grades.csv")))
                 .containsExactly(
-                        "student,points,remark,first failure,one,two",
-                        "'=bob,0,,\"at 0.000000s, n1 failed while it started: the program has ended with exit code 1; its standard error ended with\",0,0",
+                        "\uFEFFstudent,points,remark,first failure,one,two",
+                        "'=bob,0,\"the code could not be loaded, or not run to the end\",'--with class/=bob.java: it does not compile: class/=bob.java:1:11: cannot find symbol symbol:   class Zo\u00eb location: class A,0,0",
                         "ann,20,,,10,10",
                         "cem,20,,,10,10");
     }
@@ -114,7 +116,10 @@ class UnattendedGradingTest {
         Files.createDirectories(folder.resolve("class/ann"));
 
         output(grade("--submissions", "class"), 0);
-        assertThat(folder.resolve("out/grades.csv")).content().contains("ann,0,", "it is empty");
+        assertThat(folder.resolve("out/grades.csv"))
+                .content()
+                .startsWith("student,")
+                .contains("ann,0,", "it is empty");
     }
 
     @Test
@@ -152,10 +157,10 @@ class UnattendedGradingTest {
                         new ProcessBuilder(
                                         "bash",
                                         "-c",
-                                        "apt-get() { :; }; export -f apt-get; bash source/setup.sh && XDG_CACHE_HOME=/dev/null bash run_autograder")
+                                        "apt-get() { echo $*; }; export -f apt-get; bash source/setup.sh && XDG_CACHE_HOME=/dev/null bash run_autograder")
                                 .directory(folder.toFile()),
                         0))
-                .contains("ann@example.org");
+                .contains("ann@example.org", "gcc libc6-dev", "golang-1.23-go");
         assertThat(folder.resolve("results/results.json")).content().contains("\"score\" : 20");
     }
 

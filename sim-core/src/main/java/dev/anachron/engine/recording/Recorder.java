@@ -133,6 +133,10 @@ public final class Recorder {
         }
     }
 
+    public boolean hasBrokenRule() {
+        return steps != null && steps.hasBrokenRule();
+    }
+
     public CheckedSteps checkedSteps() {
         return steps == null ? CheckedSteps.NONE : steps.result();
     }
