@@ -467,7 +467,7 @@ var TakenMoment;
 
 /**
  * @typedef {{name: string, title: string, task: string, hint: string, fromNanos: number, atMost: number,
- *   kinds: !Array<string>, text: string,
+ *   kinds: !Array<string>, text: string, words: !Object<string, string>,
  *   counterattacks: !Array<{settings: !Array<string>, actions: !Array<!TakenAction>, untilNanos: number}>}}
  */
 var Challenge;

@@ -58,10 +58,10 @@
 @if(page.asks())
 <section id="questions">
 <h2>Exam and interview questions</h2>
-<p class="story">Answer aloud, then open the question. A link leads to the run that proves the answer.</p>
+<p class="story">Answer aloud, then open the question. A link leads to the run that proves the answer, or to its lesson.</p>
 <ul class="sayings">
 @for(var chapter : page.chapters())@for(var step : chapter.steps())@for(var question : step.questions())
-<li><details><summary>${question.ask()}</summary><p>${question.answer()}@if(!question.proof().name().isEmpty()) <a href="${question.proof().address()}">${question.proof().name()}</a>@endif</p></details></li>
+<li><details><summary>${question.ask()}</summary><p>${question.answer()} <a href="${question.proof().address()}">${question.proof().name()}</a></p></details></li>
 @endfor@endfor@endfor
 </ul>
 </section>

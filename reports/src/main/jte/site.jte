@@ -25,7 +25,7 @@
 <p class="entrances">
 @if(page.isCatalogue())<span class="find" hidden><label>Search <input type="search" id="find" placeholder="split brain, lock, 2PC …"></label>
 @for(var level : page.levels())<button type="button" data-level="${level}" aria-pressed="false">${level} level</button>@endfor</span><output class="found" for="find"></output>
-@elseif(!page.chapters().isEmpty())<a href="${page.chapters().get(0).steps().get(0).address()}">Begin with lesson 1</a>
+@elseif(!page.chapters().isEmpty())<a class="main" href="${page.chapters().get(0).steps().get(0).address()}">Begin with lesson 1</a>
 <a href="${page.catalogue()}">Search ${Counts.of(page.scenarios(), "scenario")}</a>
 @endif
 @if(!playground.isEmpty())<a href="${playground}">Playground: take over a cluster, or write a scenario</a>@endif

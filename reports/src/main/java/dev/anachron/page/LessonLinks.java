@@ -8,7 +8,7 @@ package dev.anachron.page;
  * @param lesson the address of the lesson
  * @param report the file of its scenario's report
  * @param exercises the file of its exercises; empty if it has none
- * @param challenge the file of its "Break it" exercise; empty if it has none
+ * @param challenge the file of its next "Break it" exercise; empty if it has none
  * @param next the address of the next lesson; empty after the last one
  */
 public record LessonLinks(

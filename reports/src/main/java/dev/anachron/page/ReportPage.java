@@ -4,6 +4,7 @@ import dev.anachron.page.generated.JtebodyGenerated;
 import dev.anachron.page.generated.JtelessonGenerated;
 import dev.anachron.page.generated.JterealGenerated;
 import dev.anachron.page.generated.JtereportGenerated;
+import dev.anachron.page.generated.JteretiredGenerated;
 import dev.anachron.page.generated.JtesidebysideGenerated;
 import dev.anachron.page.generated.JtesiteGenerated;
 import dev.anachron.page.generated.JtesweepGenerated;
@@ -168,6 +169,11 @@ public final class ReportPage {
     public static String html(LessonView page) {
         return rendered(out -> JtelessonGenerated.render(
                 out, null, page, harmless(page.steps()), Inlined.beside("./")));
+    }
+
+    /** What an old link opens if its page has left the course. */
+    public static String retired(String instead) {
+        return rendered(out -> JteretiredGenerated.render(out, null, instead));
     }
 
     /** The page of a sweep, one folder below the index of a site. */

@@ -13,7 +13,6 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
@@ -26,7 +25,9 @@ import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Embedded;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
+import dev.anachron.teach.course.OwnCourse;
 import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
@@ -36,8 +37,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -65,7 +68,7 @@ class CourseTest {
     private Path folder;
 
     @Test
-    void aStudentPredictsAndSolvesFromTheFirstLessonToTheLast(Screen screen) throws Exception {
+    void theMainButtonLeadsFromTheIndexToTheEndOnAPhone(Screen screen) throws Exception {
         Syllabus all = Courses.shipped(LIBRARY.names());
         Syllabus syllabus = Sample.isActive()
                 ? new Syllabus(
@@ -78,25 +81,36 @@ class CourseTest {
         try (Opened opened = withLinks(screen.running(course(syllabus), ""))) {
             Page page = opened.page();
             page.addInitScript(WITHOUT_BARS);
-            Locator next = page.getByText("Begin with lesson 1");
-            for (Lesson lesson : syllabus.lessons()) {
-                follow(opened, next, SiteMap.lessonPage(lesson.scenario()));
-                Student.finishLesson(opened);
-                if (lesson.exercises().isEmpty()) {
-                    next = page.locator(".question a:text('Next lesson')");
-                    continue;
-                }
-                follow(opened, page.locator(".question a:text('Exercises')"), Courses.file(lesson));
-                solve(opened, lesson);
-                next = page.locator(".verdict a:text('Next lesson')");
+            page.setViewportSize(390, 664);
+            List<String> untaught = new ArrayList<>();
+            for (Lesson lesson : all.lessons()) {
+                LessonScript.read(Objects.requireNonNull(lesson.steps()))
+                        .steps()
+                        .forEach(step -> untaught.add(step.term().toLowerCase(Locale.ROOT)));
             }
-            assertThat(next.count()).isZero();
-
-            page.getByText("All lessons").first().click();
-            page.waitForURL("**/index.html");
-            assertThat(page.locator("[data-exercises]").allTextContents())
-                    .isNotEmpty()
-                    .allSatisfy(link -> assertThat(link).matches("(\\d+) \\w+ \\(\\1 solved\\)"));
+            untaught.remove("partition"); // the first exercise defines it
+            for (Lesson lesson : syllabus.lessons()) {
+                followMain(opened, SiteMap.lessonPage(lesson.scenario()));
+                String cards = Student.finishLesson(opened).toString().toLowerCase(Locale.ROOT);
+                assertThat(cards).doesNotContain("longer run");
+                untaught.removeIf(cards::contains);
+                if (all.challenges().stream()
+                        .anyMatch(one -> one.scenario().equals(lesson.scenario()))) {
+                    String seen = breakAndMend(opened, lesson.scenario()).toLowerCase(Locale.ROOT);
+                    assertThat(seen)
+                            .doesNotContain("cluster.", "clients.", "yaml", "{", "appendentries");
+                    assertThat(untaught)
+                            .as(seen)
+                            .noneMatch(term ->
+                                    seen.matches("(?s).*\\b" + Pattern.quote(term) + "\\b.*"));
+                }
+            }
+            main(page).click();
+            page.waitForURL("**/index.html#questions");
+            assertThat(page.locator("[data-challenge].solved").count())
+                    .isPositive()
+                    .isEqualTo(page.locator("[data-challenge]").count());
+            assertThat(page.locator("#questions details:not(:has(a))").count()).isZero();
             opened.isAccessible();
             page.evaluate("localStorage.setItem('anachron-solved', '{\"older\":[2]}')");
             List<String> results =
@@ -104,41 +118,44 @@ class CourseTest {
             assertThat(results)
                     .startsWith("1. One server, and then three: 2 of 2")
                     .contains("older 2: solved");
-            page.navigate(page.url().replace("index.html", results.get(2)));
-            opened.until("document.querySelector('.verdict')?.textContent.includes('✓ Solved.')");
+            page.navigate(page.url().replace("index.html#questions", results.get(2)));
+            assertThat(TakeOverTest.progress(opened)).isEqualTo("solved");
             opened.isAccessible();
         }
+    }
+
+    private static Locator main(Page page) {
+        Locator main = page.locator("a.main:visible");
+        assertThat(main.evaluate(IN_SIGHT)).as(page.url()).isEqualTo(true);
+        return main;
+    }
+
+    private static void followMain(Opened opened, String file) {
+        follow(opened, main(opened.page()), file);
+    }
+
+    /** Goes from a lesson's last card through its exercise, and returns all text of that screen. */
+    static String breakAndMend(Opened opened, String scenario) throws Exception {
+        String[] row =
+                Files.readAllLines(Path.of("src/test/resources/course/solutions.csv")).stream()
+                        .filter(line -> line.startsWith(scenario + " "))
+                        .findFirst()
+                        .orElseThrow()
+                        .split(" *\\| *", -1);
+        followMain(opened, "break-" + scenario + ".html");
+        assertThat(TakeOverTest.progress(opened)).isEqualTo("not-reached");
+        TakeOverTest.click(opened, row[1]);
+        assertThat(TakeOverTest.progress(opened)).as(scenario).isEqualTo("reached");
+        String seen = opened.page().locator(".takeover").textContent();
+        TakeOverTest.choose(opened, row[3]);
+        assertThat(TakeOverTest.progress(opened)).as(scenario).isEqualTo("solved");
+        return seen;
     }
 
     static void follow(Opened opened, Locator link, String file) {
         link.click();
         opened.page().waitForURL(url -> url.contains("/" + file));
         opened.ready();
-    }
-
-    static void solve(Opened opened, Lesson lesson) throws Exception {
-        Page page = opened.page();
-        Locator text = page.locator(".editor textarea");
-        String start = text.inputValue();
-        assertThat(verdicts(opened))
-                .as(lesson.scenario())
-                .hasSameSizeAs(lesson.exercises())
-                .allSatisfy(verdict -> assertThat(verdict).contains("Not solved yet.✕ "));
-        for (int i = 0; i < lesson.exercises().size(); i++) {
-            Exercise exercise = lesson.exercises().get(i);
-            Locator task = page.locator(".tasks > li").nth(i);
-            assertThat(task.locator(".allowed code:visible").allTextContents())
-                    .containsAll(exercise.solution().stream()
-                            .map(set -> set.substring(0, set.indexOf('=')))
-                            .toList());
-
-            text.fill(changed(start, exercise.solution()));
-            page.locator(".editor button:text('Run')").click();
-            assertThat(verdicts(opened).get(i)).as(exercise.task()).endsWith("✓ Solved.");
-            assertThat(page.locator(".verdict").evaluate(IN_SIGHT))
-                    .as(exercise.task())
-                    .isEqualTo(true);
-        }
     }
 
     private static List<String> verdicts(Opened opened) {
@@ -150,7 +167,7 @@ class CourseTest {
     @Test
     void aLessonAndItsExercisesLinkToEachOtherAndAForbiddenChangeIsNamed(Screen screen)
             throws Exception {
-        Syllabus all = Courses.shipped(LIBRARY.names());
+        Syllabus all = OwnCourse.read();
         Lesson lesson = all.lessons().get(0);
         Path index = course(
                 new Syllabus(all.title(), List.of(lesson), List.of(), all.levels(), List.of()));
@@ -159,6 +176,9 @@ class CourseTest {
             page.addInitScript(WITHOUT_BARS);
             follow(opened, page.locator("[data-exercises]"), Courses.file(lesson));
             Locator text = page.locator(".editor textarea");
+            assertThat(verdicts(opened).get(0)).contains("Not solved yet.✕ ");
+            assertThat(page.locator(".allowed code:visible").allTextContents())
+                    .contains("clients.c2.routing");
             List<String> sets = new ArrayList<>(lesson.exercises().get(0).solution());
             sets.add("duration=6543ms");
             assertThat(page.locator(".cast").textContent()).doesNotContain("was changed");
@@ -168,6 +188,10 @@ class CourseTest {
             verdicts(opened);
             assertThat(page.locator(".cast").textContent()).contains("was changed");
 
+            text.fill(start.replaceFirst("\\?", ""));
+            page.locator(".problems .notice").first().waitFor();
+            opened.isAccessible();
+
             text.fill(changed(start, sets));
             text.press("Control+Enter");
             assertThat(verdicts(opened).get(0))
@@ -176,6 +200,19 @@ class CourseTest {
             assertThat((List<?>) page.evaluate("Anachron.experiment.knobs.map(knob => knob.path)"))
                     .allMatch(path -> lesson.exercises().stream()
                             .anyMatch(exercise -> exercise.allows(path.toString())));
+
+            text.fill(changed(start, lesson.exercises().get(0).solution()));
+            page.locator(".editor button:text('Run')").click();
+            assertThat(verdicts(opened).get(0)).endsWith("✓ Solved.");
+            assertThat(page.locator(".verdict").evaluate(IN_SIGHT)).isEqualTo(true);
+            opened.until("Anachron.resultsText().includes('solved')");
+            Object link =
+                    page.evaluate("new URL(Anachron.resultsText().split('\\n')[1], location).href");
+            page.evaluate("localStorage.clear()");
+            page.navigate("about:blank");
+            page.navigate(link.toString());
+            opened.until("document.querySelector('.verdict')?.textContent.includes('✓ Solved.')");
+            assertThat(page.evaluate("Anachron.resultsText()")).isEqualTo("No results yet.");
 
             Locator exam = page.locator(".exercises .sayings details").first();
             assertThat(exam.locator("p").isVisible()).isFalse();
@@ -303,6 +340,11 @@ class CourseTest {
             scripts.put(
                     lesson.scenario(), LessonScript.read(Objects.requireNonNull(lesson.steps())));
         }
+        Map<String, Source> sources = new LinkedHashMap<>();
+        for (String name : names) {
+            sources.put(name, LIBRARY.find(name));
+        }
+        List<ChallengePage> challenges = ChallengePage.all(syllabus, sources);
         try (SiteFolder files = SiteFolder.begin(out)) {
             Site site = new Site(
                     files,
@@ -315,15 +357,22 @@ class CourseTest {
                                     .filter(one -> !one.exercises().isEmpty())
                                     .map(Lesson::scenario)
                                     .toList(),
-                            List.of(),
+                            challenges,
                             scripts),
                     "");
             List<Site.Written> pages = new ArrayList<>();
             for (Lesson lesson : syllabus.lessons()) {
                 Source source = LIBRARY.find(lesson.scenario());
                 pages.add(site.writing(withFirstVariant(source)).call());
-                site.writing(Courses.practice(lesson, source, VERSION).part(), Courses.file(lesson))
-                        .call();
+                if (!lesson.exercises().isEmpty()) {
+                    site.writing(
+                                    Courses.practice(lesson, source, VERSION).part(),
+                                    Courses.file(lesson))
+                            .call();
+                }
+            }
+            for (ChallengePage page : challenges) {
+                site.writing(page.part(VERSION), page.file()).call();
             }
             for (var script : scripts.entrySet()) {
                 site.write(script.getKey(), script.getValue());

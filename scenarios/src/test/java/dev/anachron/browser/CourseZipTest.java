@@ -3,9 +3,6 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.anachron.library.Library;
-import dev.anachron.load.course.Syllabus.Lesson;
-import dev.anachron.teach.course.Courses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -85,10 +82,6 @@ class CourseZipTest {
     }
 
     private static void finishLesson(Opened index) throws Exception {
-        Lesson lesson = Courses.shipped(new Library().names()).lessons().stream()
-                .filter(one -> one.scenario().equals("monotonic-reads"))
-                .findFirst()
-                .orElseThrow();
         try (Opened opened = CourseTest.withLinks(index)) {
             opened.page().addInitScript(CourseTest.WITHOUT_BARS);
             CourseTest.follow(
@@ -98,11 +91,7 @@ class CourseZipTest {
                             .first(),
                     "lesson-monotonic-reads.html");
             Student.finishLesson(opened);
-            CourseTest.follow(
-                    opened,
-                    opened.page().locator(".question a:text('Exercises')"),
-                    Courses.file(lesson));
-            CourseTest.solve(opened, lesson);
+            CourseTest.breakAndMend(opened, "monotonic-reads");
         }
     }
 

@@ -21,12 +21,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** A reader takes over a run. */
 @ExtendWith(Screens.class)
@@ -40,30 +41,21 @@ class TakeOverTest {
     private Path folder;
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "dethroned-leader | " + STALE_READ
-                        + " | election-timeout=5s..6s | reads=read-index",
-                "monotonic-reads | n3; n3: Cut off from n1, n2; +1 s; c1; c1: Write x = 2 at n1; +1 s; c2; c2: Read x at n1; +0.1 s; c2: Read x at n3; +0.1 s"
-                        + " | c2.guarantee=read-your-writes | c2.guarantee=monotonic-reads",
-                "async-failover | +0.1 s; n1; n1: Cut off from n2, n3; c1; c1: Write x = 1 at n1; +0.1 s; n1; n1: Crash; +1 s | replication=sync | replication=semi-sync",
-                "gc-pause-lock | c1; c1: Take the lock at lock; +0.1 s; c1: Write x = 1 at storage; Next message; write x=1; Hold Request; "
-                        + " +1 s; c2; c2: Take the lock at lock; +0.1 s; c2: Write x = 2 at storage; +0.1 s; Release; +0.1 s | lease=1m | fencing=token",
-                "blocked-coordinator | until Prepared; bern; bern: Crash; +1 s; +1 s; +1 s; bern: Restart; +1 s | lock-timeout=100ms | decisions=replicated",
-            })
+    @CsvFileSource(resources = "/course/solutions.csv", delimiter = '|')
     @Sample.Rows({3, 4})
     void anExerciseIsSolvedByClicks(
-            String scenario, String clicks, String wrong, String right, Screen screen)
+            String scenario, String clicks, @Nullable String wrong, String right, Screen screen)
             throws Exception {
         try (Opened opened = screen.running(exercise(scenario), "")) {
             assertThat(progress(opened)).isEqualTo("not-reached");
             click(opened, clicks);
             assertThat(progress(opened)).isEqualTo("reached");
 
-            choose(opened, wrong);
-            assertThat(progress(opened)).isIn("still-broken", "not-serving");
-            click(opened, "Undo setting");
+            if (wrong != null) {
+                choose(opened, wrong);
+                assertThat(progress(opened)).isIn("still-broken", "not-serving");
+                click(opened, "Undo setting");
+            }
             choose(opened, right);
             assertThat(progress(opened)).isEqualTo("solved");
         }
@@ -89,6 +81,10 @@ class TakeOverTest {
             }
             assertThat(page.locator(".walkthrough [data-party=c2]").textContent())
                     .contains("got old 1");
+            assertThat(page.locator(".words-of-step").textContent())
+                    .contains(
+                            "an older value after a newer one", "c2 read x → 2; then c2 read x → 1")
+                    .doesNotContain("holds");
             page.locator(".walkthrough .next").click();
             assertThat(progress(opened)).isEqualTo("countered");
             assertThat(page.locator(".takeover > .controls").isVisible()).isTrue();
@@ -97,6 +93,15 @@ class TakeOverTest {
             opened.until("Anachron.resultsText().includes(location.hash)");
             page.reload();
             assertThat(progress(opened)).isEqualTo("solved");
+            assertThat(page.locator(".progress").textContent()).doesNotContain("came with a link");
+
+            String link = page.url();
+            page.evaluate("localStorage.clear()");
+            page.navigate("about:blank");
+            page.navigate(link);
+            assertThat(progress(opened)).isEqualTo("solved");
+            assertThat(page.locator(".progress").textContent()).contains("came with a link");
+            assertThat(page.evaluate("Anachron.resultsText()")).isEqualTo("No results yet.");
         }
     }
 
@@ -104,7 +109,7 @@ class TakeOverTest {
     void aVoteSaysWhetherItIsGranted(Screen screen) throws Exception {
         try (Opened opened = screen.running(exercise("dethroned-leader"), "")) {
             current(opened);
-            click(opened, "n1; n1: Fire; until VoteReply: yes; VoteReply: yes");
+            click(opened, "n1; n1: Fire; until yes; yes");
             assertThat(opened.page().locator(".takeover .fields").textContent())
                     .matches("VoteReply term=\\d granted");
         }
@@ -206,7 +211,7 @@ class TakeOverTest {
         }
     }
 
-    private static void click(Opened opened, String steps) {
+    static void click(Opened opened, String steps) {
         for (String step : steps.split("; ", -1)) {
             if (step.startsWith("until ")) {
                 for (int i = 0;
@@ -232,7 +237,7 @@ class TakeOverTest {
                 .first();
     }
 
-    private static void choose(Opened opened, String setting) {
+    static void choose(Opened opened, String setting) {
         String[] parts = setting.split("=", -1);
         opened.page().locator("[data-path$='" + parts[0] + "']").selectOption(parts[1]);
     }
@@ -241,7 +246,7 @@ class TakeOverTest {
         opened.until("Anachron.takenOver?.run?.isCurrent()");
     }
 
-    private static String progress(Opened opened) {
+    static String progress(Opened opened) {
         current(opened);
         opened.until("document.querySelector('.progress').dataset.state !== ''");
         return opened.page().locator(".progress").getAttribute("data-state");

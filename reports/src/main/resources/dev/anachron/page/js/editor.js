@@ -89,8 +89,8 @@ export function addEditor(box, experiment) {
   area.wrap = 'off';
   area.setAttribute('aria-label', 'The scenario, as YAML');
   area.value = experiment.yaml;
-  const problems = make(details, 'ul', 'problems');
-  problems.setAttribute('role', 'status');
+  const problems = make(make(details, 'div'), 'ul', 'problems');
+  problems.parentElement.setAttribute('role', 'status');
   const tools = make(details, 'div', 'tools');
   const run = press(tools, 'Run', () => {
     if (!run.disabled) {

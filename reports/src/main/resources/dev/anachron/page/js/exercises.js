@@ -137,6 +137,8 @@ class Exercises {
     });
     if (attempt.solved) {
       task.item.className = 'solved'; // it stays, since the next task may need another scenario
+    }
+    if (attempt.solved && !this.experiment.borrowed) {
       experimentFragment(this.experiment).then(changes => keepSolution(this.lesson, task.number, task.exercise.task, '#' + changes));
     }
   }

@@ -48,6 +48,8 @@ class Experiment {
     this.refused = [];
     /** The changes of a link that wait for the knobs of its scenario. */
     this.linked = null;
+    /** Whether all changes came with a link, and none from the reader. */
+    this.borrowed = false;
     this.fragment = '';
     this.cancel = new AbortController();
   }
@@ -93,6 +95,7 @@ class Experiment {
 
   /** Turns a knob; its own value takes the change back. */
   turn(knob, value) {
+    this.borrowed = false;
     this.refused = [];
     if (value === knob.value) {
       this.turned.delete(knob.path);
@@ -110,6 +113,7 @@ class Experiment {
 
   /** Another scenario, with its own knobs, and its own seed if it names another one. */
   edit(yaml) {
+    this.borrowed = this.borrowed && yaml === this.yaml;
     this.refused = [];
     this.seed = seedIn(yaml) === seedIn(this.yaml) ? this.seed : seedIn(yaml);
     this.yaml = yaml;
@@ -151,6 +155,7 @@ class Experiment {
       this.turned = same ? offeredKnobs(link.sets, this.knobs, link.refused) : new Map();
       this.yaml = yaml;
       this.seed = link.seed || (same ? this.original.seed : seedIn(yaml));
+      this.borrowed = true;
       if (this.isOriginal() && this.wanted === 0) {
         this.tell();
       } else {

@@ -72,7 +72,7 @@ export class LessonScreen {
     const { ask, answer, choices, term, say, context } = this.step();
     if (this.number === this.plan.steps.length) {
       return [this.score() === '' ? null : sketch('h2', {}, `You predicted ${this.score()}.`), sketch('p', {}, this.plan.summary),
-        sketch('p', { class: 'ways' }, this.plan.links.map(({ href, textContent }) => sketch('a', { key: href, href }, textContent)))];
+        sketch('p', { class: 'ways' }, this.plan.links.slice(1).map(({ href, textContent }) => sketch('a', { key: href, href }, textContent)))];
     }
     if (this.asks()) {
       return [context ? sketch('p', {}, context) : null, sketch('h2', {}, ask)];
@@ -84,7 +84,7 @@ export class LessonScreen {
 
   /** @return {!Array<?Sketch>} */
   buttons() {
-    const { number, plan: { steps, leave } } = this;
+    const { number, plan: { steps } } = this;
     const { choices, from, to } = this.step();
     const back = button('‹ Back', () => this.show(number - 1), { disabled: number === 0 });
     const choose = (/** number */ place) => {
@@ -95,7 +95,7 @@ export class LessonScreen {
       return [back, ...choices.map((choice, place) => button(choice, () => choose(place), { class: 'choice' }))];
     }
     return number === steps.length
-      ? [back, this.score() === '' ? null : button('Copy my results', copyResults), leave && button('Close', leave, { class: 'next' })]
+      ? [back, this.score() === '' ? null : button('Copy my results', copyResults), this.onward()]
       : [back, from < to ? button('Play again', () => this.show(number)) : null, button('Next', () => this.show(number + 1), { class: 'next' })];
   }
 
@@ -113,6 +113,13 @@ export class LessonScreen {
     if (!focused.isConnected) {
       (this.card.querySelector('.next') || this.card.firstElementChild).focus({ preventScroll: true });
     }
+  }
+
+  /** @return {?Sketch} the main button of the last card; a double click on Next must not skip the score */
+  onward() {
+    const { links: [link], leave } = this.plan;
+    return link ? sketch('a', { class: 'main next', href: link.href, onclick: event => { if (event.detail > 1) { event.preventDefault(); } } }, link.textContent)
+      : leave && button('Close', leave, { class: 'next' });
   }
 
   /** @return {void} */

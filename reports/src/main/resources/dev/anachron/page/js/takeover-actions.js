@@ -1,4 +1,5 @@
 // What a reader can do at the playhead, and what the reader has done.
+import { messageLabel } from './cluster-network.js';
 import { button, sketch } from './elements.js';
 import { secondsText } from './film.js';
 import { inspect } from './inspector.js';
@@ -96,7 +97,7 @@ export class ActionPanel {
     } else if (selection !== null) {
       // A message and its copy have one number.
       const some = offers.filter(one => !one.ends && one.message === film.messages.number[selection.id]);
-      own = this.rows('own', Array.from(new Map(some.map(one => [one.label, one])).values()));
+      own = this.rows('own', Array.from(new Map(some.map(one => [one.label, { ...one, summary: `${one.label} ${this.title()}` }])).values()));
     }
     const ends = this.rows('ends', offers.filter(one => one.ends && one.party === ''));
     const none = selection !== null && !own.some(Boolean) && ends.length === 0;
@@ -107,11 +108,12 @@ export class ActionPanel {
   title() {
     const { selection, film } = this.run.stage;
     if (selection === null) {
-      return 'Choose a node, a client or a message';
+      return this.run.plain ? 'Choose a server or a client in the picture' : 'Choose a node, a client or a message';
     }
     const { type, from, to } = film.messages;
     const id = selection.id;
-    return selection.kind === 'party' ? film.name(id) : `${film.word(type[id])} from ${film.name(from[id])} to ${film.name(to[id])}`;
+    return selection.kind === 'party' ? film.name(id)
+      : `${this.run.plain ? messageLabel(film, id, this.run.plain) : film.word(type[id])} from ${film.name(from[id])} to ${film.name(to[id])}`;
   }
 
   /** @return {!Sketch} */
@@ -119,7 +121,8 @@ export class ActionPanel {
     const moment = this.run.moment();
     const note = this.refusal() || (this.run.stage.playing ? 'A click on the cluster stops the run.' : '');
     return sketch('div', { class: 'offers' }, [sketch('h3', { tabindex: -1 }, this.title()),
-      ...(note !== '' || moment === null ? [sketch('p', { class: 'note' }, note)] : this.ofSelection(moment)), this.run.stage && inspect(this.run.stage)]);
+      ...(note !== '' || moment === null ? [sketch('p', { class: 'note' }, note)] : this.ofSelection(moment)),
+      this.run.plain && this.run.stage.selection?.kind === 'party' ? null : this.run.stage && inspect(this.run.stage)]);
   }
 
   /** @return {!Sketch} */
@@ -128,7 +131,7 @@ export class ActionPanel {
     const actions = run.plan().actions;
     const item = (/** !TakenAction */ one, /** number */ key) => sketch('li', { key, class: one.atNanos > run.stage.at ? 'later' : '' }, [
       button(secondsText(one.atNanos), () => run.go(one.atNanos), { class: 'when', title: 'Go to this moment' }),
-      sketch('span', { title: one.change.slice(one.change.indexOf('=') + 1) }, one.summary)]);
+      sketch('span', { title: run.plain ? '' : one.change.slice(one.change.indexOf('=') + 1) }, one.summary)]);
     return sketch('div', { class: 'done' }, [
       sketch('div', { class: 'heading' }, [
         sketch('h3', {}, 'Your actions' + (run.challenge ? `: ${actions.length} of at most ${run.challenge.atMost}` : '')),

@@ -24,18 +24,23 @@ function happenings(film, from, to) {
 export function playCounterattack(run, parent) {
   const chosen = run.plan().settings;
   const [attack] = run.challenge.counterattacks.filter(({ settings }) => settings.length === chosen.length && settings.every(one => chosen.includes(one)));
-  run.ask('run', attack).then(whole => run.ask('story', attack, attack.untilNanos).then(({ story }) => {
+  run.ask('run', attack).then(whole => run.ask('moment', attack, attack.untilNanos).then(({ promises }) => {
     const film = new Film(whole.film, 0);
     const ends = film.faults.map(fault => fault.untilNanos).filter(nanos => nanos < attack.untilNanos);
     const stops = Array.from(new Set([...attack.actions.map(one => one.atNanos), ...ends, attack.untilNanos]), nanos => nanos - 1).sort((a, b) => a - b);
     const steps = [{ film: 0, from: stops[0], to: stops[0], term: 'Your setting stops your attack. Watch this one.', say: 'The cluster keeps your setting.' },
-      ...stops.slice(1).map((to, i) => ({ film: 0, from: stops[i], to, say: happenings(film, stops[i], to) }))];
+      ...stops.slice(1).map((to, i) => ({ film: 0, from: stops[i], to, say: happenings(film, stops[i], to) }))]
+      .map(step => ({ ...step, plain: run.plain ?? undefined }));
+    const { invoked, returned } = film.operations;
+    const answers = Array.from(invoked.keys()).filter(row => invoked[row] > stops[0] && returned[row] <= attack.untilNanos)
+      .slice(-run.challenge.atMost).map(row => film.operationText(row)).join('; then ');
+    const harm = run.plain ? run.words['goal'] + (answers && ` ${answers}.`) : promises.find(one => one.status === 'invalid')?.reason;
     const screen = new LessonScreen(parent, [film], { title: run.challenge.title, steps, links: [], moved: () => {},
       leave: () => {
         screen.close();
         parent.classList.remove('covered');
       },
-      summary: (story[story.length - 1]?.text ?? 'So this attack reaches the goal.') + ' Try other settings.' });
+      summary: (harm ?? 'So this attack reaches the goal.') + ' Try other settings.' });
     parent.classList.add('covered');
     screen.show(0);
   })).catch(failure => run.fail(failure));

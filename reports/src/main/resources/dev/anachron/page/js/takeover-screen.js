@@ -2,6 +2,7 @@
 import { clusterView } from './cluster.js';
 import { saveFile } from './editor.js';
 import { button, make, patch, sketch } from './elements.js';
+import { onwardLinks } from './lesson.js';
 import { copyResults } from './progress.js';
 import { session } from './session.js';
 import { TakeOver } from './takeover.js';
@@ -36,6 +37,7 @@ export class TakeOverScreen {
     this.verdicts = null;
     /** @type {?TakeOverPlayer} */
     this.player = null;
+    this.onward = onwardLinks()[0];
     this.timer = 0;
     this.news = 0;
     this.countered = null;
@@ -62,10 +64,12 @@ export class TakeOverScreen {
   /**
    * @param {!Promise<{start: string, plan: !Plan, atNanos: number}>} source
    * @param {string} party the one that is selected at first; empty for none
+   * @param {boolean} borrowed whether the actions come from a link
    */
-  load(source, party) {
+  load(source, party, borrowed) {
     source.then(({ start, plan, atNanos }) => {
       const run = new TakeOver(start, this.challenge, () => this.draw());
+      run.borrowed = borrowed ? plan.actions : [];
       return run.begin(plan, atNanos).then(() => {
         const film = run.stage.film;
         const id = film.parties.findIndex(one => one.name === party);
@@ -121,8 +125,9 @@ export class TakeOverScreen {
   /** @return {!Array<!Sketch>} */
   header() {
     const challenge = this.challenge;
-    const back = challenge ? sketch('a', { href: 'index.html#break-it' }, 'All exercises') : button('‹ Back', () => this.leave());
+    const back = challenge ? sketch('a', { href: 'index.html' }, 'All lessons') : button('‹ Back', () => this.leave());
     const line = sketch('div', { class: 'heading' }, [back, sketch('h2', { key: 'title' }, this.title),
+      challenge && this.onward ? sketch('a', { key: 'skip', href: this.onward.href }, 'Skip') : null,
       button('Aa', () => this.enlarge(), { title: 'Large type, for a projector (p)' })]);
     return !challenge ? [line] : [line, sketch('div', { class: 'task' }, [sketch('span', {}, challenge.task + ' '),
       challenge.hint === '' ? null : sketch('details', { key: 'hint' }, [sketch('summary', {}, 'Hint'), sketch('span', { key: 'text' }, challenge.hint)])])];
@@ -140,10 +145,10 @@ export class TakeOverScreen {
     };
     return sketch('div', { key: 'scenario', class: 'scenario' + (old ? ' old' : '') }, [
       sketch('p', { class: 'row' }, [
-        button('Save', () => saveFile(yaml, file), { disabled: old, title: 'Save the scenario with your actions' }),
+        this.run.plain ? null : button('Save', () => saveFile(yaml, file), { disabled: old, title: 'Save the scenario with your actions' }),
         button('Copy link', event => this.write().then(() => shareLink(event.target))),
         this.challenge ? button('Copy my results', copyResults) : button('Whole report', report, { disabled: old, title: 'Leave, and see this run to its end' })]),
-      sketch('details', {}, [sketch('summary', {}, 'The scenario'), sketch('pre', { class: 'scroll', tabindex: 0 }, yaml),
+      this.run.plain ? null : sketch('details', {}, [sketch('summary', {}, 'The scenario'), sketch('pre', { class: 'scroll', tabindex: 0 }, yaml),
         sketch('p', { class: 'note' }, `anachron run ${file} gives the same run, with this hash:`), sketch('code', { class: 'hash' }, hash)])]);
   }
 
@@ -167,8 +172,9 @@ export class TakeOverScreen {
     const settings = this.verdicts.settings();
     patch(this.side, [
       run.problem === '' ? null : sketch('p', { class: 'problem', role: 'alert' }, run.problem),
-      this.verdicts.progress(), this.challenge && settings, this.verdicts.verdict(), this.verdicts.story() || this.actions.offers(),
-      this.actions.list(), this.challenge ? null : settings, this.scenario(), sketch('p', { class: 'note' }, LEGEND)]
+      this.verdicts.progress(this.onward), this.challenge && settings, run.plain ? null : this.verdicts.verdict(),
+      this.verdicts.story() || this.actions.offers(),
+      this.actions.list(), this.challenge ? null : settings, this.scenario(), run.plain ? null : sketch('p', { class: 'note' }, LEGEND)]
       .flatMap(one => (one ? [one] : [])));
     this.showNews();
     if (run.defended?.plan === run.plan() && run.defended.result.state === 'countered' && this.countered !== run.defended) {
@@ -185,7 +191,7 @@ export class TakeOverScreen {
   /** On a small screen, a broken promise or a reached goal would be above the actions and out of sight. */
   showNews() {
     if (this.run.isCurrent()) {
-      const news = Number(this.run.isReached()) + Number(this.run.moment().promises.some(one => one.status === 'invalid'));
+      const news = Number(this.run.isReached()) + Number(!this.run.plain && this.run.moment().promises.some(one => one.status === 'invalid'));
       if (news > this.news) {
         this.side.scrollTop = 0;
       }
@@ -197,7 +203,7 @@ export class TakeOverScreen {
   write() {
     return this.run.fragment().then(fragment => {
       if (this.run !== null) {
-        history.replaceState(null, '', fragment);
+        history.replaceState(this.run.isOwn() ? 'own' : null, '', fragment);
       }
     });
   }

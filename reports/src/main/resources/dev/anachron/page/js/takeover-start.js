@@ -10,16 +10,18 @@ const NO_ENGINE = 'To take over this run, make the page again with ANACHRON_ENGI
 
 /** The player soon writes its own moment into the address. */
 const firstFragment = location.hash;
+const firstState = history.state;
 
 /**
  * @param {string} title
  * @param {function(): !Promise<{start: string, plan: !Plan, atNanos: number}>} source
  * @param {string=} party
+ * @param {boolean=} borrowed
  */
-function open(title, source, party = '') {
+function open(title, source, party = '', borrowed = false) {
   session.takenOver?.close();
   session.takenOver = new TakeOverScreen(session.experiment, title);
-  session.takenOver.load(source(), party);
+  session.takenOver.load(source(), party, borrowed);
 }
 
 /**
@@ -37,12 +39,13 @@ function untouched({ yaml, sets, seed }, variant, atNanos) {
  * An exercise keeps its own scenario, whatever a link says.
  *
  * @param {string} fragment
+ * @param {*} state of the browser's history, which survives a reload but is no part of a link
  */
-function follow(fragment) {
+function follow(fragment, state) {
   const { challenge, yaml: start } = session.experiment.original;
   if (fragment.startsWith('#take=')) {
     open('A run that was taken over', () => TakeOver.read(fragment)
-      .then(link => (challenge ? { ...link, start } : link)));
+      .then(link => (challenge ? { ...link, start } : link)), '', state !== 'own');
   } else if (challenge) {
     open('', () => Promise.resolve({ start, plan: { settings: [], actions: [] }, atNanos: challenge.fromNanos }));
   } else {
@@ -88,9 +91,9 @@ export function offerTakeOver() {
       takeOver();
     }
   });
-  addEventListener('hashchange', () => follow(location.hash));
+  addEventListener('hashchange', () => follow(location.hash, history.state));
   if (session.experiment.original.idle) {
     offerIdleClusters(session.experiment.original.idle);
   }
-  follow(firstFragment);
+  follow(firstFragment, firstState);
 }

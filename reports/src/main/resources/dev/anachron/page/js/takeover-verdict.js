@@ -29,12 +29,13 @@ function promises(status, heading, moment) {
 function choice(run, setting, first) {
   const own = run.plan().settings.find(one => one.startsWith(setting.path + '='))?.slice(setting.path.length + 1);
   const values = setting.values.map(value => (value === first ? '' : value));
-  return sketch('label', { key: setting.path, title: setting.meaning }, [
-    sketch('span', {}, setting.path.replace(/^(cluster\.settings|cluster|clients)\./, '').replace('.', ': ')),
+  const label = run.words[setting.path];
+  return sketch('label', { key: setting.path, class: label ? 'worded' : '', title: label ?? setting.meaning }, [
+    sketch('span', {}, label ?? setting.path.replace(/^(cluster\.settings|cluster|clients)\./, '').replace('.', ': ')),
     sketch('select', { key: 'select', 'data-path': setting.path, onchange: event => run.set(setting.path, event.target.value) },
       (values.includes('') ? values : ['', ...values])
-        .map(value => sketch('option', { key: value, value, selected: value === (own ?? '') }, value || first || 'default'))),
-    run.challenge && sketch('small', {}, setting.meaning)]);
+        .map(value => sketch('option', { key: value, value, selected: value === (own ?? '') }, run.words[value || first] ?? (value || first || (label ? 'unchanged' : 'default'))))),
+    run.challenge && !label ? sketch('small', {}, setting.meaning) : null]);
 }
 
 export class VerdictPanel {
@@ -82,14 +83,22 @@ export class VerdictPanel {
       sketch('p', { class: 'note' }, broken.reason)]);
   }
 
-  /** @return {?Sketch} how far the exercise is solved */
-  progress() {
+  /**
+   * @param {(!Element|undefined)} onward the link with which the course goes on
+   * @return {?Sketch} how far the exercise is solved
+   */
+  progress(onward) {
     const run = this.run;
     let result = run.isReached() ? run.reached.result : run.judged?.plan === run.plan() ? run.moment()?.result : null;
     if (run.plan().settings.length > 0) {
       result = run.defended?.plan === run.plan() ? run.defended.result : null;
     }
-    return run.challenge && sketch('p', { class: 'progress', role: 'status', 'data-state': result?.state ?? '' }, result?.sentence ?? 'Checking …');
+    const state = result?.state ?? '';
+    const harm = state === 'reached' && run.plain ? run.words['goal'] + ' ' : '';
+    const whose = run.isOwn() ? '' : ' These actions came with a link, and do not count for your results.';
+    return run.challenge && sketch('p', { class: 'progress', role: 'status', 'data-state': state }, [
+      sketch('span', {}, harm + (result?.sentence ?? 'Checking …') + whose),
+      state === 'solved' && onward ? sketch('a', { class: 'main', href: onward.href }, onward.textContent) : null]);
   }
 
   /** @return {?Sketch} */

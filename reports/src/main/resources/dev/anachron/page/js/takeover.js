@@ -35,6 +35,17 @@ export class TakeOver {
     this.stage = null;
     this.problem = '';
     this.judging = false;
+    /** @type {!Array<!TakenAction>} those that came with a link */
+    this.borrowed = [];
+    /** @type {!Object<string, string>} */
+    this.words = challenge?.words ?? {};
+    /** @type {?PlainPicture} an exercise with its own words is for beginners, and shows no more than a lesson */
+    this.plain = this.words['goal'] ? /** @type {!PlainPicture} */ ({ draws: [], messages: this.words }) : null;
+  }
+
+  /** @return {boolean} */
+  isOwn() {
+    return !this.plan().actions.some(one => this.borrowed.includes(one));
   }
 
   /** @return {!Plan} */
@@ -64,6 +75,7 @@ export class TakeOver {
     this.plans = [...plan.actions.map((unused, i) => ({ settings: this.challenge ? [] : plan.settings, actions: plan.actions.slice(0, i) })), ...attack, plan];
     return this.ask('run', plan).then(run => {
       this.stage = new Stage([new Film(run.film, 0)]);
+      this.stage.plain = this.plain;
       this.stage.on(() => this.follow());
       this.shown = { plan, run };
       this.pictured = plan;
@@ -187,7 +199,7 @@ export class TakeOver {
     if (this.isReached() && plan.settings.length > 0) {
       this.ask('defence', plan, this.reached.atNanos).then(result => {
         this.defended = { plan, result };
-        if (result.state === 'solved' && plan === this.plan()) {
+        if (result.state === 'solved' && plan === this.plan() && this.isOwn()) {
           this.fragment().then(link => keepSolution(this.challenge.name, 1, 'Break it: ' + this.challenge.title, link));
         }
         this.changed();

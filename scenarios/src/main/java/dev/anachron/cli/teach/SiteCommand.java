@@ -20,6 +20,7 @@ import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
 import dev.anachron.program.process.DaemonThreads;
+import dev.anachron.result.Content;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Embedded;
@@ -160,6 +161,11 @@ public final class SiteCommand extends Subcommand {
                     Manual.files(ManualSources.shipped(), Version.text()).entrySet()) {
                 folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
             }
+            if (syllabus == null) {
+                for (var old : map.retired(scenarios.isEmpty()).entrySet()) {
+                    folder.add(old.getKey(), Content.of(ReportPage.retired(old.getValue())));
+                }
+            }
             site.finish(pages, playground(site, parts));
             line("Site: " + out.resolve("index.html"));
             return exit(outcomes);
@@ -247,10 +253,7 @@ public final class SiteCommand extends Subcommand {
         return SyllabusReader.read(SourceFiles.read(syllabus.toString(), "a syllabus"), names);
     }
 
-    /**
-     * The exercises for scenarios of the site; none without an engine for browsers. Those of a user's syllabus are tried
-     * first.
-     */
+    /** A lecturer's tasks for the editor, which are tried first; none without an engine for browsers. */
     private List<Practice> practices(Syllabus course) throws InvalidScenarioException {
         List<Practice> practices = new ArrayList<>();
         for (Lesson lesson : course.lessons()) {
@@ -258,7 +261,7 @@ public final class SiteCommand extends Subcommand {
             if (source == null || lesson.exercises().isEmpty()) {
                 continue;
             }
-            String flaw = syllabus == null ? "" : Courses.flaw(lesson, source);
+            String flaw = Courses.flaw(lesson, source);
             if (!flaw.isEmpty()) {
                 throw usage(syllabus + ": " + lesson.scenario() + ": " + flaw);
             }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param fromNanos the moment at which readers take over
  * @param goal the expectations that the actions must meet, as YAML on one line
  * @param settings by path, the values among which readers choose afterwards
+ * @param words what the page shows for the reached {@code goal}, and for paths, values and types of messages
  * @param solution actions that reach the goal, each as {@code path=value}
  * @param beaten the numbers of those {@link #combinations} against which some attack wins
  */
@@ -31,6 +32,7 @@ public record Challenge(
         int atMost,
         String goal,
         Map<String, List<String>> settings,
+        Map<String, String> words,
         List<String> solution,
         List<Integer> beaten) {
     public Challenge {
@@ -63,6 +65,6 @@ public record Challenge(
     public Challenge withBeaten(List<Integer> numbers) {
         return new Challenge(
                 scenario, title, task, hint, start, fromNanos, actions, atMost, goal, settings,
-                solution, numbers);
+                words, solution, numbers);
     }
 }

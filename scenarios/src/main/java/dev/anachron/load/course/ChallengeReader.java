@@ -34,6 +34,7 @@ public final class ChallengeReader {
             "at-most",
             "goal",
             "settings",
+            "words",
             "solution");
 
     /** The page runs each combination of settings, to see whether one withstands a reader's actions. */
@@ -78,6 +79,13 @@ public final class ChallengeReader {
 
     static Challenge read(Fields fields) {
         Problems problems = fields.problems();
+        Map<String, String> words = new LinkedHashMap<>();
+        Fields.entries(
+                        fields.find("words"),
+                        "'words'",
+                        "pairs such as { local: at once }",
+                        problems)
+                .forEach(entry -> words.put(entry.key(), Tree.textOf(entry.value())));
         return new Challenge(
                 fields.require("scenario", "dethroned-leader", String::strip, ""),
                 fields.require("title", "A stale read", String::strip, ""),
@@ -92,6 +100,7 @@ public final class ChallengeReader {
                 fields.require("at-most", "4", ChallengeReader::count, 1),
                 SyllabusReader.goal(fields),
                 settings(fields),
+                words,
                 Fields.itemsOnly(fields.find("solution"), "'solution'", problems).stream()
                         .map(line -> (Tree.keysOf(line).contains("client") ? "script" : "faults")
                                 + ".+=" + TreeWriter.flow(line))

@@ -71,6 +71,7 @@ public record ChallengePage(
                 .put("atMost", challenge.atMost())
                 .put("text", ChallengeReader.text(challenge));
         challenge.actions().stream().map(ActionKind::word).forEach(told.putArray("kinds")::add);
+        challenge.words().forEach(told.putObject("words")::put);
         counterattacks.stream()
                 .map(Counterattack::json)
                 .forEach(told.putArray("counterattacks")::add);

@@ -235,15 +235,15 @@ public final class Site {
                 .toList();
     }
 
-    /** Each with its proof, if the site has it. */
-    private static List<Question> questions(Lesson lesson, List<Entry> entries) {
+    /** Each with its proof, or with its lesson if the site lacks that run. */
+    private List<Question> questions(Lesson lesson, List<Entry> entries) {
         return lesson.questions().stream()
                 .map(asked -> new Question(
                         asked.ask(),
                         asked.answer(),
                         SiteView.find(entries, asked.scenario())
                                 .map(entry -> entry.link(asked.variant()))
-                                .orElse(new Link("", ""))))
+                                .orElse(new Link("Its lesson", map.addressOf(lesson)))))
                 .toList();
     }
 }

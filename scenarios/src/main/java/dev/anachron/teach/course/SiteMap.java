@@ -8,6 +8,7 @@ import dev.anachron.page.SiteView;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The pages that a site will have. They are known before any run, so that each page can link to
@@ -53,27 +54,44 @@ public record SiteMap(
         for (int i = 0; i < lessons.size(); i++) {
             String lesson = page(lessons.get(i).scenario());
             String practice = exercisesOf(lessons.get(i));
-            if (file.equals(lesson)
-                    || file.equals(addressOf(lessons.get(i)))
-                    || file.equals(practice)) {
+            List<String> attacks = challengesOf(lessons.get(i));
+            if (attacks.contains(file)
+                    || List.of(lesson, addressOf(lessons.get(i)), practice).contains(file)) {
                 String next = i + 1 < lessons.size() ? addressOf(lessons.get(i + 1)) : "";
-                String scenario = lessons.get(i).scenario();
-                String challenge = challenges.stream()
-                        .filter(one -> one.challenge().scenario().equals(scenario))
-                        .map(ChallengePage::file)
-                        .findFirst()
-                        .orElse("");
+                int done = attacks.indexOf(file) + 1;
                 return new LessonLinks(
                         i + 1,
                         lessons.size(),
                         addressOf(lessons.get(i)),
                         lesson,
-                        practice,
-                        challenge,
+                        done == 0 ? practice : "",
+                        done < attacks.size() ? attacks.get(done) : "",
                         next);
             }
         }
         return LessonLinks.NONE;
+    }
+
+    private List<String> challengesOf(Lesson lesson) {
+        return challenges.stream()
+                .filter(one -> one.challenge().scenario().equals(lesson.scenario()))
+                .map(ChallengePage::file)
+                .toList();
+    }
+
+    /** Pages that released versions of the built-in course had, each with the one that replaces it. */
+    public Map<String, String> retired(boolean wholeCourse) {
+        Map<String, String> pages = new TreeMap<>();
+        for (Lesson lesson : lessons()) {
+            pages.put(Courses.file(lesson), addressOf(lesson));
+        }
+        String dropped = "blocked-coordinator";
+        if (wholeCourse || scenarios.contains(dropped)) {
+            String instead = scenarios.contains(dropped) ? page(dropped) : SiteView.INDEX;
+            pages.putAll(Map.of(page("break-" + dropped), instead, page(dropped), instead));
+        }
+        scenarios.forEach(name -> pages.remove(page(name)));
+        return pages;
     }
 
     private List<Lesson> lessons() {

@@ -6,17 +6,6 @@ lessons:
     part: Copies are late
     teaches: Writes, reads and replicas.
     steps: monotonic-reads
-    exercises:
-      - task: The number that c2 sees must never go down.
-        change: [clients.c2.routing, clients.c2.guarantee]
-        goal: { monotonic-reads: holds }
-        hint: It goes down when c2 changes to a replica that is further behind.
-        solution: { clients.c2.routing: sticky }
-      - task: The same, but c2 goes on asking all replicas in turn.
-        change: [clients.c2.guarantee]
-        goal: { monotonic-reads: holds }
-        hint: A client can demand that a replica has everything that the client has seen. Add a line to c2.
-        solution: { clients.c2.guarantee: monotonic-reads }
     questions:
       - ask: You write to the leader and read from a follower at once. What do you see?
         answer: >-
@@ -27,16 +16,6 @@ lessons:
   - scenario: read-your-writes
     teaches: What a store can promise to one client.
     steps: read-your-writes
-    exercises:
-      - task: alice must always see her own last change, though n3 hears of it a second late.
-        change:
-          - clients.alice.consistency
-          - clients.alice.routing
-          - clients.alice.guarantee
-          - clients.alice.when-behind
-        goal: { read-your-writes: holds }
-        hint: Either her reads go where her writes went, or they say what they must have seen.
-        solution: { clients.alice.guarantee: read-your-writes }
     questions:
       - ask: What does session consistency guarantee?
         answer: >-
@@ -55,17 +34,6 @@ lessons:
   - scenario: consistency-levels
     teaches: Eventual, bounded and strong consistency.
     steps: consistency-levels
-    exercises:
-      - task: c2 must see what it wrote itself, and half of its reads must take less than 2 ms.
-        change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee, clients.c2.when-behind]
-        goal: { read-your-writes: holds, latency.read.p50: "< 2ms" }
-        hint: The leader is an ocean away. Which level lets the replica next door answer?
-        solution: { clients.c2.consistency: session, clients.c2.routing: sticky, clients.c2.when-behind: leader }
-      - task: No answer may be more than 500 ms out of date, and half of the reads must take less than 2 ms.
-        change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee, clients.c2.when-behind]
-        goal: { staleness.max: "<= 500ms", latency.read.p50: "< 2ms" }
-        hint: One level has its limit in its name. The cluster's max-staleness sets it.
-        solution: { clients.c2.consistency: bounded, clients.c2.routing: sticky, clients.c2.when-behind: leader }
     questions:
       - ask: What is the difference between strong and eventual consistency?
         answer: >-
@@ -89,20 +57,6 @@ lessons:
     part: The network splits
     teaches: Partitions, availability and the CAP theorem.
     steps: cap-partition
-    exercises:
-      - task: Serve both clients 85 % of the time, also during the partition, and lose no write that was acknowledged.
-        change:
-          - clients.inside.consistency
-          - clients.inside.routing
-          - clients.outside.consistency
-          - clients.outside.routing
-        goal: { availability: "> 0.85", lost-writes: "= 0" }
-        hint: Reads can do without a majority, if an old value is good enough. Writes cannot.
-        solution:
-          clients.inside.consistency: eventual
-          clients.inside.routing: sticky
-          clients.outside.consistency: eventual
-          clients.outside.routing: sticky
     questions:
       - ask: Explain the CAP theorem with an example.
         answer: >-
@@ -128,17 +82,6 @@ lessons:
   - scenario: shopping-cart
     teaches: Concurrent writes in a store without a leader.
     steps: shopping-cart
-    start: last-write-wins
-    exercises:
-      - task: Nothing that was put into the cart may be lost, and both sides must be able to go on shopping.
-        change:
-          - cluster.settings.versions
-          - cluster.settings.read-quorum
-          - cluster.settings.write-quorum
-          - cluster.settings.read-repair
-        goal: { lost-items: "= 0", availability: "> 0.9" }
-        hint: The store must notice that neither version has seen the other.
-        solution: { cluster.settings.versions: dotted }
     questions:
       - ask: Can a bank account do without one order of all changes? Can a cart?
         answer: >-
@@ -150,13 +93,6 @@ lessons:
     part: Enough copies agree
     teaches: Read quorums and write quorums.
     steps: quorum-overlap
-    start: r2
-    exercises:
-      - task: There are five replicas, and a write waits for three. No read may miss a write that was acknowledged.
-        change: [cluster.settings.read-quorum]
-        goal: { stale-reads: "= 0" }
-        hint: The replicas that a read asks must include one of those three.
-        solution: { cluster.settings.read-quorum: 3 }
     questions:
       - ask: What does R + W > N guarantee?
         answer: >-
@@ -184,17 +120,6 @@ lessons:
   - scenario: lww-clock-skew
     teaches: Timestamps and logical clocks.
     steps: lww-clock-skew
-    exercises:
-      - task: Lose no write that was acknowledged. The clock of n1 stays as it is.
-        change:
-          - cluster.settings.order
-          - cluster.settings.versions
-          - cluster.settings.read-quorum
-          - cluster.settings.write-quorum
-          - cluster.settings.read-repair
-        goal: { lost-writes: "= 0", read-your-writes: holds }
-        hint: Versions can be ordered without clocks.
-        solution: { cluster.settings.order: read-first, cluster.settings.read-repair: blocking }
     questions:
       - ask: Two clients write the same key at different replicas. Which write wins?
         answer: >-
@@ -206,13 +131,6 @@ lessons:
     part: One node leads
     teaches: Acknowledgements, failover and durability.
     steps: async-failover
-    exercises:
-      - task: >-
-          No acknowledged write may be lost when the primary dies, and clients must not wait for more than a second.
-        change: [cluster.settings.replication, cluster.settings.acks, cluster.settings.failover-after]
-        goal: { lost-writes: "= 0", unavailable-for: "< 1s" }
-        hint: How many backups must have a write before the primary answers? All of them is one too many.
-        solution: { cluster.settings.replication: semi-sync }
     questions:
       - ask: Is replication the same as consensus?
         answer: >-
@@ -223,12 +141,6 @@ lessons:
   - scenario: split-vote
     teaches: Consensus, and Raft's elections.
     steps: split-vote
-    exercises:
-      - task: Five servers start at the same moment. Let them serve their clients within a second.
-        change: [cluster.settings.election-timeout]
-        goal: { unavailable-for: "< 1s", election-safety: holds }
-        hint: They all wait equally long, so each votes for itself.
-        solution: { cluster.settings.election-timeout: 150ms..300ms }
     questions:
       - ask: What does the FLP theorem say?
         answer: >-
@@ -240,23 +152,6 @@ lessons:
   - scenario: dethroned-leader
     teaches: Raft's log and its reads.
     steps: dethroned-leader
-    exercises:
-      - task: c1 must never be told an old value.
-        change: [cluster.settings.reads, cluster.settings.check-quorum, cluster.settings.election-timeout]
-        goal: { stale-reads: "= 0", linearizable: holds }
-        hint: The old leader could ask the others whether it still leads.
-        solution: { cluster.settings.reads: read-index }
-      - task: >-
-          Make every read fresh without losing availability: no client may wait for more than a second. You may move
-          c1 to the other side of the partition, but the leader stays cut off.
-        change:
-          - cluster.settings.reads
-          - cluster.settings.check-quorum
-          - cluster.settings.election-timeout
-          - faults.1.partition
-        goal: { stale-reads: "= 0", linearizable: holds, unavailable-for: "< 1s" }
-        hint: On the smaller side you can have fresh answers or quick ones. On the other side you can have both.
-        solution: { cluster.settings.reads: read-index, faults.1.partition: [[leader], [others, c1, c2]] }
     questions:
       - ask: How does Raft work?
         answer: >-
@@ -265,11 +160,6 @@ lessons:
           no leader lacks what was committed.
         run: log-rules
         variant: vote-without-log-check
-      - ask: In Paxos, a proposer wants Y, and the acceptors report that they have accepted X. What does it propose?
-        answer: >-
-          X. A majority may have accepted it, and then it is chosen. Y has to wait for the next place in the log.
-        run: paxos-t1-t7
-        variant: paxos
       - ask: May a leader answer reads from its own state?
         answer: >-
           Only after it has made sure that it still leads. One that was voted out does not know it.
@@ -279,12 +169,6 @@ lessons:
     part: One at a time
     teaches: Locks, leases and tokens.
     steps: gc-pause-lock
-    exercises:
-      - task: c1 stops for 1.1 s while it holds the lock. Its late write must do no harm. The lease stays at 1 s.
-        change: [cluster.settings.fencing, cluster.settings.register]
-        goal: { mutual-exclusion: holds, lost-updates: "= 0" }
-        hint: Each holder gets a greater token than the one before. Who could compare them?
-        solution: { cluster.settings.fencing: token }
     questions:
       - ask: When do you need consensus?
         answer: >-
@@ -301,14 +185,192 @@ lessons:
   - scenario: lost-update
     teaches: Transactions and isolation levels.
     steps: lost-update
-    exercises:
-      - task: Sell each ticket once.
-        change: [cluster.settings.isolation]
-        goal: { cursor-stability: holds }
-        hint: Read committed lets two sales read the same number.
-        solution: { cluster.settings.isolation: snapshot-isolation }
 
 break-it:
+  - scenario: monotonic-reads
+    title: A read that goes back in time
+    task: Let the client c2 read a new value, and then an older one. You may cut links, which is called a partition.
+    hint: Cut one replica off, so that it misses a write. Let a second pass after each action.
+    set:
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: c1, guarantee: none }, { name: c2, consistency: eventual, guarantee: none }]
+      script: [{ at: 600ms, client: c1, write: { x: 1 } }]
+    from: 1s
+    actions: [cut, lose, hold, read, write]
+    at-most: 5
+    goal: { monotonic-reads: violated }
+    settings:
+      clients.c1.guarantee: [monotonic-reads]
+      clients.c2.guarantee: [read-your-writes, monotonic-reads]
+    words:
+      goal: A client saw an older value after a newer one.
+      clients.c1.guarantee: Each read of c1 names
+      clients.c2.guarantee: Each read of c2 names
+      none: nothing
+      monotonic-reads: the newest write that it has read
+      read-your-writes: its own last write
+      AppendEntries: copy
+    solution:
+      - { at: 1s, partition: [[n3], [n1, n2]] }
+      - { at: 2s, client: c1, write: { x: 2 }, asks: n1 }
+      - { at: 3s, client: c2, read: x, asks: n1 }
+      - { at: 4s, client: c2, read: x, asks: n3 }
+
+  - scenario: read-your-writes
+    title: A change that seems lost
+    task: Any replica answers the reads of ann. Let her miss her own write.
+    hint: Cut a follower off before she writes.
+    set:
+      cluster.settings: { preferred: 1, pre-vote: true }
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: ann, sees: [n3, n1, n2], consistency: eventual, routing: roaming, guarantee: none }]
+      script: [{ at: 600ms, client: ann, write: { x: 1 }, asks: n1 }]
+      faults: []
+    from: 1s
+    actions: [cut, read, write]
+    at-most: 4
+    goal: { read-your-writes: violated }
+    settings:
+      clients.ann.routing: [sticky]
+      clients.ann.guarantee: [monotonic-reads, read-your-writes]
+    words:
+      goal: ann missed her own write.
+      clients.ann.routing: Unless you send her elsewhere, ann reads at
+      roaming: any replica
+      sticky: the same replica, n3
+      clients.ann.guarantee: Each of her reads names
+      none: nothing
+      monotonic-reads: the newest write that she has read
+      read-your-writes: her own last write
+      AppendEntries: copy
+    solution:
+      - { at: 1s, partition: [[n3], [n1, n2]] }
+      - { at: 2s, client: ann, write: { x: 2 }, asks: n1 }
+      - { at: 3s, client: ann, read: x, asks: n3 }
+
+  - scenario: consistency-levels
+    title: An answer that is too old
+    task: Any replica answers the reads of bob. Let him get a value that is more than 0.5 s out of date.
+    hint: Keep a write from one follower, and wait.
+    set:
+      cluster.settings: { preferred: 1, pre-vote: true, max-staleness: 500ms }
+      duration: 20s
+      network: { latency: 10ms }
+      clients: [{ name: ann }, { name: bob, sees: [n3, n1, n2], consistency: eventual, routing: roaming }]
+      script: [{ at: 600ms, client: ann, write: { x: 1 }, asks: n1 }]
+      faults: []
+    from: 1s
+    actions: [cut, read, write]
+    at-most: 4
+    goal: { staleness.max: "> 500ms" }
+    settings:
+      clients.bob.consistency: [bounded, session]
+      clients.bob.routing: [sticky]
+    words:
+      goal: A read was more than 0.5 s out of date.
+      clients.bob.consistency: bob demands
+      eventual: eventual consistency
+      bounded: bounded staleness
+      session: session consistency
+      clients.bob.routing: Unless you send him elsewhere, he reads at
+      roaming: any replica
+      sticky: the same replica, n3
+      AppendEntries: copy
+    solution:
+      - { at: 1s, partition: [[n3], [n1, n2]] }
+      - { at: 2s, client: ann, write: { x: 2 }, asks: n1 }
+      - { at: 3s, client: bob, read: x, asks: n3 }
+
+  - scenario: quorum-overlap
+    title: A read that misses a write
+    task: There are N = 5 replicas, with W = 3 and R = 1. Let a read miss a write that is done.
+    hint: A write is done even if two replicas never get it.
+    set:
+      cluster.settings: { write-quorum: 3, read-quorum: 1, read-repair: none }
+      duration: 20s
+      network: { latency: 10ms }
+      clients: [{ name: ann }, { name: bob }]
+      script: [{ at: 600ms, client: ann, write: { x: 1 } }]
+    from: 1s
+    actions: [cut, read, write]
+    at-most: 4
+    goal: { stale-reads: "> 0" }
+    settings:
+      cluster.settings.read-quorum: [2, 3]
+    words:
+      goal: A read missed a write that was done.
+      cluster.settings.read-quorum: The read quorum R
+      Put: copy
+    solution:
+      - { at: 1s, partition: [[n4], [n1, n2, n3]] }
+      - { at: 1s, partition: [[n5], [n1, n2, n3]] }
+      - { at: 2s, client: ann, write: { x: 2 }, asks: n1 }
+      - { at: 3s, client: bob, read: x, asks: n5 }
+
+  - scenario: lww-clock-skew
+    title: An older write wins
+    task: The clock of n1 is 2 s ahead. Let a read miss a write that is done.
+    hint: Write at two different servers, one after the other.
+    set:
+      cluster.settings.read-quorum: 2
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: ann }, { name: bob }]
+    from: 1s
+    actions: [read, write]
+    at-most: 3
+    goal: { stale-reads: "> 0" }
+    settings:
+      cluster.clocks.n1.offset: [200ms]
+      cluster.settings.order: [read-first]
+      cluster.settings.read-quorum: [3]
+    words:
+      goal: A read missed a write that was done.
+      cluster.clocks.n1.offset: The clock of n1 is ahead by
+      2s: 2 s
+      200ms: 0.2 s
+      cluster.settings.order: Writes are ordered by
+      clock: the time of day
+      read-first: a logical clock, after asking a majority
+      cluster.settings.read-quorum: The read quorum R
+      Put: copy
+    solution:
+      - { at: 1s, client: ann, write: { x: 1 }, asks: n1 }
+      - { at: 1100ms, client: bob, write: { x: 2 }, asks: n2 }
+      - { at: 2100ms, client: bob, read: x, asks: n2 }
+
+  - scenario: async-failover
+    title: A lost write after a failover
+    task: This primary acknowledges a write before its backups have it. Let an acknowledged write be lost.
+    hint: Keep the write from the backups, until one of them has taken over.
+    set:
+      duration: 20s
+      network.latency: 10ms
+      clients: [{ name: c1 }, { name: c2 }]
+      faults: []
+    from: 1s
+    actions: [cut, lose, crash, restart, read, write]
+    at-most: 5
+    goal: { durability: violated }
+    settings:
+      cluster.settings.heartbeat: [20ms]
+      cluster.settings.replication: [semi-sync, sync]
+    words:
+      goal: An acknowledged write was lost.
+      cluster.settings.heartbeat: The primary contacts its backups every
+      50ms: 50 ms
+      20ms: 20 ms
+      cluster.settings.replication: Before it acknowledges a write, it waits for
+      async: no backup
+      semi-sync: one backup
+      sync: all backups
+      Replicate: copy
+    solution:
+      - { at: 1s, for: 1s, partition: [[n1], [n2, n3]] }
+      - { at: 1100ms, client: c1, write: { x: 1 }, asks: n1 }
+
   - scenario: dethroned-leader
     title: A stale read at a dethroned leader
     task: This Raft leader answers reads from its own copy. Let a client read a value that was already overwritten.
@@ -327,52 +389,27 @@ break-it:
       cluster.settings.election-timeout: [5s..6s]
       cluster.settings.reads: [read-index, lease, log]
       cluster.settings.tell-commit: [true]
+    words:
+      goal: A client read a value that was already overwritten.
+      cluster.settings.election-timeout: A follower begins an election after
+      150ms..300ms: 0.15 to 0.3 s of silence
+      5s..6s: 5 to 6 s of silence
+      cluster.settings.reads: The leader answers a read
+      local: at once
+      read-index: after a majority confirms that it leads
+      lease: while a majority has promised not to vote
+      log: after committing the read in its log
+      cluster.settings.tell-commit: Followers hear of a commit
+      false: with the next copy
+      true: at once
+      AppendEntries: copy
+      RequestVote: vote?
+      "VoteReply: yes": "yes"
+      "VoteReply: no": "no"
     solution:
       - { at: 1s, partition: [[n3], [n1, n2]] }
       - { at: 2s, client: c2, write: { x: 2 }, asks: n1 }
       - { at: 3s, client: c1, read: x, asks: n3 }
-
-  - scenario: monotonic-reads
-    title: A read that goes back in time
-    task: Any replica answers the reads of c2. Let c2 read a new value, and then an older one.
-    hint: One replica must miss a write. The order of the two reads matters.
-    set:
-      duration: 20s
-      network.latency: 10ms
-      clients: [{ name: c1 }, { name: c2, consistency: eventual, guarantee: none }]
-      script: [{ at: 600ms, client: c1, write: { x: 1 } }]
-    from: 1s
-    actions: [cut, lose, hold, read, write]
-    at-most: 5
-    goal: { monotonic-reads: violated }
-    settings:
-      clients.c1.guarantee: [monotonic-reads]
-      clients.c2.guarantee: [read-your-writes, monotonic-reads]
-    solution:
-      - { at: 1s, partition: [[n3], [n1, n2]] }
-      - { at: 2s, client: c1, write: { x: 2 }, asks: n1 }
-      - { at: 3s, client: c2, read: x, asks: n1 }
-      - { at: 4s, client: c2, read: x, asks: n3 }
-
-  - scenario: async-failover
-    title: A lost write after a failover
-    task: This primary acknowledges a write before its backups have it. Let an acknowledged write be lost.
-    hint: Keep the write from the backups, until one of them has taken over.
-    set:
-      duration: 20s
-      network.latency: 10ms
-      clients: [{ name: c1 }, { name: c2 }]
-      faults: []
-    from: 1s
-    actions: [cut, lose, crash, restart, read, write]
-    at-most: 5
-    goal: { durability: violated }
-    settings:
-      cluster.settings.heartbeat: [20ms]
-      cluster.settings.replication: [semi-sync, sync]
-    solution:
-      - { at: 1s, for: 1s, partition: [[n1], [n2, n3]] }
-      - { at: 1100ms, client: c1, write: { x: 1 }, asks: n1 }
 
   - scenario: gc-pause-lock
     title: Two holders of a lock
@@ -390,28 +427,52 @@ break-it:
       cluster.settings.lease: [1m]
       cluster.settings.fencing: [token]
       cluster.settings.register: [true]
+    words:
+      goal: The storage took a write of one client after the other one had got the lock.
+      cluster.settings.lease: The lease lasts
+      1s: a second
+      1m: a minute
+      cluster.settings.fencing: The storage refuses
+      none: no write
+      token: older tokens than it has seen
+      cluster.settings.register: It sees a new token
+      false: with the first write
+      true: before the client gets the lock
     solution:
       - { at: 100ms, client: c1, acquire: lock }
       - { at: 200ms, for: 2s, partition: [[c1], [lock, storage]] }
       - { at: 300ms, client: c1, locked-write: { x: 1 } }
       - { at: 1300ms, client: c2, acquire: lock }
 
-  - scenario: blocked-coordinator
-    title: A blocked two-phase commit
-    task: >-
-      Bern coordinates a transfer of Anna to Rome. Soon Ben will pay within Rome, which must stay up. Block his payment
-      for more than two seconds, and then let it succeed.
-    hint: Step from message to message. Once Rome has voted, it must keep its locks until it hears the decision.
-    set: { duration: 10s, faults: [] }
-    from: 10ms
-    actions: [crash, restart]
+  - scenario: lost-update
+    title: A lost update
+    task: This database uses "read committed". Let a transaction overwrite a change that it has not seen.
+    hint: Both clients must read before either one commits.
+    set:
+      cluster.settings: { isolation: read-committed }
+      duration: 10s
+      network.latency: 10ms
+      clients: [{ name: ann }, { name: bob }]
+      script: [{ at: 600ms, client: ann, transaction: [write x=1] }]
+    from: 1s
+    actions: [transaction]
     at-most: 2
-    goal: { latency.write.max: "> 2s" }
+    goal: { cursor-stability: violated }
     settings:
-      cluster.settings.lock-timeout: [100ms]
-      cluster.settings.decisions: [replicated]
+      network.latency: [1ms]
+      cluster.settings.isolation: [snapshot-isolation, serializable]
+    words:
+      goal: A transaction overwrote a change that it had not seen.
+      network.latency: A message takes
+      10ms: 10 ms
+      1ms: 1 ms
+      cluster.settings.isolation: The isolation level
+      read-committed: read committed
+      snapshot-isolation: snapshot isolation
+      serializable: serializable
     solution:
-      - { at: 47ms, for: 4s, crash: bern }
+      - { at: 1s, client: ann, transaction: [read x, write x=2] }
+      - { at: 1s, client: bob, transaction: [read x, write x=3] }
 
 levels:
   first:

@@ -50,6 +50,9 @@ class SiteTest {
                 """);
         assertThat(cards(Files.readString(site.resolve("index.html"))))
                 .containsExactly("lesson-monotonic-reads.html");
+        assertThat(site.resolve("exercises-monotonic-reads.html"))
+                .content()
+                .contains("href=\"lesson-monotonic-reads.html\"");
         String catalogue = Files.readString(site.resolve("catalogue.html"));
         assertThat(cards(catalogue))
                 .containsExactly("own.html", "monotonic-reads.html")
@@ -86,7 +89,7 @@ class SiteTest {
                         "own.html",
                         "manual/index.html",
                         "site.json")
-                .hasSize(manual.size() + (ReportPage.runs() ? 15 : 10));
+                .hasSize(manual.size() + (ReportPage.runs() ? 16 : 11));
         for (String page : List.of("one/index.html", "one/catalogue.html")) {
             assertThat(Files.readString(folder.resolve(page)))
                     .contains("href=\"manual/index.html\"");

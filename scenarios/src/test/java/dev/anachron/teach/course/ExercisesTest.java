@@ -17,26 +17,24 @@ import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.scenario.Setup;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The exercises of the course: each can be solved, and is not solved from the start. */
+/** Tasks for the editor: each can be solved, and is not solved from the start. */
 @Tag("slow")
 class ExercisesTest {
     private static final Library LIBRARY = new Library();
 
     static Stream<Arguments> exercises() throws Exception {
-        Syllabus syllabus = Courses.shipped(LIBRARY.names());
+        Syllabus syllabus = OwnCourse.read();
         return syllabus.lessons().stream()
                 .flatMap(lesson -> lesson.exercises().stream()
                         .map(exercise -> Arguments.of(
@@ -157,43 +155,6 @@ class ExercisesTest {
 
         assertThat(attempt.solved()).isFalse();
         assertThat(attempt.missing()).contains("succeeds before the first fault");
-    }
-
-    /** The stored file is to be checked against the textbooks. */
-    @Test
-    @Tag("long")
-    @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
-    void theAcceptedSingleChoicesAreKnown() throws Exception {
-        List<String> accepted = new ArrayList<>();
-        for (Lesson lesson : Courses.shipped(LIBRARY.names()).lessons()) {
-            for (Exercise exercise : lesson.exercises()) {
-                Source start = start(lesson.scenario(), lesson.start());
-                accepted.add("# " + exercise.task());
-                for (var setting : AllowedSetting.byPath(ScenarioLoader.load(start, Overrides.NONE)
-                                .scenario()
-                                .variants()
-                                .get(0)
-                                .setup())
-                        .entrySet()) {
-                    List<String> values = switch (setting.getValue().kind()) {
-                        case CHOICE -> setting.getValue().choices();
-                        case FLAG -> List.of("true");
-                        case NUMBER -> List.of("1", "2", "3", "4", "5");
-                        default -> List.of();
-                    };
-                    values.stream()
-                            .map(value -> setting.getKey() + "=" + value)
-                            .filter(set -> exercise.allows(setting.getKey())
-                                    && solves(exercise, start, set))
-                            .forEach(accepted::add);
-                }
-            }
-        }
-        Path stored = Path.of("src/test/resources/golden/accepted-choices.txt");
-        if ("rewrite".equals(System.getProperty("anachron.golden"))) {
-            Files.write(stored, accepted);
-        }
-        assertThat(Files.readAllLines(stored)).isEqualTo(accepted);
     }
 
     private static boolean solves(Exercise exercise, Source start, String set) {

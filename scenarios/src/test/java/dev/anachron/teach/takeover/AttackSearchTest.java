@@ -32,8 +32,16 @@ class AttackSearchTest {
                 // Kleppmann, 2017, chapter 8; the storage must know the new token before the late
                 // write comes
                 "gc-pause-lock; fencing=token.*register=true",
-                // Gray and Lamport, 2006
-                "blocked-coordinator; decisions=replicated"
+                // Terry and others, 1994, section 3.1
+                "read-your-writes; guarantee=read-your-writes",
+                // A session sets no bound on the age of others' writes
+                "consistency-levels; consistency=bounded",
+                // R + W > N
+                "quorum-overlap; read-quorum=3",
+                // Any skew can reverse two writes
+                "lww-clock-skew; order=read-first",
+                // The first of two concurrent writers wins
+                "lost-update; isolation="
             })
     void everyOtherChoiceIsBeatenOrStopsServing(String scenario, String remedy) throws Exception {
         Library library = new Library();

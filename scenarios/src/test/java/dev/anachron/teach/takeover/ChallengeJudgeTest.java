@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.SimTime;
 import dev.anachron.library.Library;
 import dev.anachron.load.Source;
+import dev.anachron.load.course.Challenge;
 import dev.anachron.load.course.ChallengeReader;
+import dev.anachron.load.course.Syllabus;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
+import dev.anachron.teach.course.OwnCourse;
 import dev.anachron.teach.takeover.ChallengeJudge.Result;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +36,9 @@ class ChallengeJudgeTest {
         "dethroned-leader,    duration=2s,                               NOT_ALLOWED",
         "monotonic-reads,     clients.c2.guarantee=monotonic-reads,      SOLVED",
         "monotonic-reads,     clients.c2.guarantee=read-your-writes,     STILL_BROKEN",
+        "dethroned-leader,    faults=[],                                 NOT_ALLOWED",
+        "read-your-writes,    clients.ann.routing=sticky,                STILL_BROKEN",
+        "consistency-levels,  clients.bob.consistency=session clients.bob.routing=sticky, STILL_BROKEN",
         "async-failover,      cluster.settings.replication=semi-sync,    SOLVED",
         "gc-pause-lock,       cluster.settings.fencing=token,            STILL_BROKEN",
         "gc-pause-lock,       cluster.settings.fencing=token cluster.settings.register=true, SOLVED",
@@ -81,6 +89,24 @@ class ChallengeJudgeTest {
         assertThat(judge(page("blocked-coordinator"), actions).attack(END)).isEqualTo(result);
     }
 
+    @Test
+    void theBuiltInCourseHasOneKindOfExerciseWithWordsAndALesson() throws Exception {
+        Syllabus course = Courses.shipped(new Library().names());
+        assertThat(course.lessons()).allMatch(one -> one.exercises().isEmpty());
+        for (Challenge one : course.challenges()) {
+            assertThat(course.lessons())
+                    .anyMatch(lesson -> lesson.scenario().equals(one.scenario()));
+            List<String> shown = new ArrayList<>(List.of("goal"));
+            for (SettingChoice choice :
+                    SettingChoice.of(TakenOver.of(page(one.scenario()).start(), List.of()), one)) {
+                shown.addAll(List.of(choice.path(), choice.value()));
+                shown.addAll(choice.values());
+            }
+            shown.removeIf(name -> name.matches("\\d"));
+            assertThat(one.words().keySet()).containsAll(shown);
+        }
+    }
+
     private static ChallengeJudge judge(ChallengePage page, List<String> actions) throws Exception {
         return new ChallengeJudge(
                 ChallengeReader.read(ChallengeReader.text(page.challenge())),
@@ -92,7 +118,11 @@ class ChallengeJudgeTest {
     private static ChallengePage page(String scenario) throws Exception {
         Library library = new Library();
         Source source = library.find(scenario);
-        return ChallengePage.all(Courses.shipped(library.names()), Map.of(scenario, source))
+        return ChallengePage.all(
+                        scenario.equals("blocked-coordinator")
+                                ? OwnCourse.read()
+                                : Courses.shipped(library.names()),
+                        Map.of(scenario, source))
                 .get(0);
     }
 }
