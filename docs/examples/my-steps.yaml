@@ -1,5 +1,5 @@
 title: A slow copy
-scenario:                             # as in a scenario's file; 'site' checks its expectations
+scenario:                             # or the name of its file; 'site' checks its expectations
   duration: 2s
   cluster: { protocol: primary-backup, nodes: 2, settings: { failover: none, heartbeat: 10s } }
   network: { latency: 10ms, links: { n1->n2: 1s } }
@@ -11,7 +11,7 @@ scenario:                             # as in a scenario's file; 'site' checks i
 steps:
   - variant: base                     # this key and the next two last until a step changes them
     messages: { Replicate: copy }     # labels; other messages between nodes are hidden
-    draws: [roles]                    # also: terms, logs, timers
+    draws: [roles]                    # details of the picture
     from: 50ms                        # default: where the last step of this variant ended
     to: 200ms
     say: ann writes 1. The copy for n2 is slow.

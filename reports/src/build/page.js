@@ -370,6 +370,7 @@ var Timeout;
 
 /**
  * @typedef {{party: number, name: string, client: boolean, look: string, role: string, era: string, value: string,
+ *   objects: !Array<string>, keys: number, badges: !Array<{kind: string, text: string}>,
  *   wrong: boolean, log: !Array<!LogCell>, timeout: ?Timeout, notes: !Array<string>}}
  */
 var PartyState;
@@ -475,13 +476,18 @@ var Challenge;
 /** @typedef {{yaml: string, protocols: !Array<{name: string, summary: string}>}} */
 var IdleClusters;
 
-/** @typedef {{draws: !Array<string>, messages: !Object<string, string>}} what a lesson leaves in the picture */
+/**
+ * What a lesson leaves in the picture, with the quorums by operation and the labels of versions.
+ *
+ * @typedef {{draws: !Array<string>, messages: !Object<string, string>, quorums: (!Object<number, !Array<string>>|undefined),
+ *   versions: (!Object<string, string>|undefined)}}
+ */
 var PlainPicture;
 
 /**
  * @typedef {{film: number, from: number, to: number, say: string, term: (string|undefined), context: (string|undefined),
  *   ask: (string|undefined), choices: (!Array<string>|undefined), answer: (string|undefined), chart: (number|undefined),
- *   plain: (!PlainPicture|undefined)}}
+ *   plain: (!PlainPicture|undefined), points: (!Array<number>|undefined), ladder: (!Array<string>|undefined)}}
  */
 var LessonStep;
 

@@ -93,9 +93,21 @@ class ClusterViewTest {
     }
 
     @Test
+    void aNodeCountsTheKeysThatItOmits(Screen screen) throws Exception {
+        String more =
+                "{ at: 700ms, client: c1, write: { post: lunch } }, { at: 800ms, client: c1, write: { reply: gladly } },";
+        String film = films(
+                        new Source("a.yaml", ONE_WRITE.replace("script: [", "script: [" + more)))
+                .get(0);
+        try (Opened opened = measuring(screen)) {
+            assertThat(picture(opened, film, 1190)).contains(">post = \"lunch\"<", ">+2 keys<");
+        }
+    }
+
+    @Test
     void aPartitionIsOneLineAndItsPartiesAndMessagesCanBeChosen(Screen screen) {
         try (Opened opened = open(screen)) {
-            opened.in(1, ".tale .why > li").last().click();
+            opened.in(1, ".tale .why > li:has-text('got an old answer')").click();
             opened.view(1, "cluster");
             double line = opened.in(1, ".cluster .wall").boundingBox().x;
             List<Boolean> left =
@@ -105,8 +117,6 @@ class ClusterViewTest {
             assertThat(left)
                     .isIn(List.of(true, true, false, false), List.of(false, false, true, true));
 
-            opened.in(1, "[data-party=n2]").click();
-            assertThat(selection(opened)).isEqualTo("party 1");
 
             Locator message = opened.in(1, ".cluster [data-message]").first();
             message.focus();
@@ -115,6 +125,9 @@ class ClusterViewTest {
                     .isEqualTo("message " + message.getAttribute("data-message"));
             assertThat(opened.in(1, ".cluster :focus").getAttribute("aria-pressed"))
                     .isEqualTo("true");
+            // This comes last, since it takes over the run if the page has an engine.
+            opened.in(1, "[data-party=n2]").click();
+            assertThat(selection(opened)).isEqualTo("party 1");
         }
     }
 

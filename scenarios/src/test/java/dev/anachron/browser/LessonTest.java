@@ -71,6 +71,30 @@ class LessonTest {
               }).flat();
             }).join('; ')""";
 
+    /** Goes through all cards again, and measures them. */
+    private static final String FLAWS = """
+            () => {
+              const lesson = Anachron.lesson;
+              const all = selector => Array.from(lesson.root.querySelectorAll(selector));
+              const places = new Map();
+              let next = Infinity;
+              lesson.chosen.clear();
+              return lesson.plan.steps.flatMap((step, number) => {
+                lesson.show(number);
+                const under = all('.choice').some(one => one.getBoundingClientRect().bottom > next);
+                lesson.chosen.set(number, 0);
+                lesson.show(number);
+                next = all('.next')[0].getBoundingClientRect().top;
+                const place = all('.fitted:not([hidden]) .party').map(one => one.style.translate).join();
+                places.set(step.film, places.get(step.film) || place);
+                return [under && 'a choice in the place of Next', place && place !== places.get(step.film) && 'nodes move',
+                  all('.fitted:not([hidden]) .party').some(one => one.title.split(' = ').length > one.textContent.split(' = ').length) && 'a key is missing',
+                  /quorum|linearizable/.test(all('.chart text').map(one => one.textContent)) && 'a later term in a chart',
+                  ...all('.chart, .step-diagram, .value, .detail').filter(one => one.scrollWidth > one.clientWidth)
+                    .map(one => one.textContent + ' is cut')].filter(Boolean).map(flaw => number + ': ' + flaw);
+              }).join('; ');
+            }""";
+
     private static NewContextOptions phone() {
         return new NewContextOptions().setViewportSize(390, 664);
     }
@@ -93,9 +117,7 @@ class LessonTest {
                     new SiteMap(
                             course, List.copyOf(scripts.keySet()), List.of(), List.of(), scripts),
                     "");
-            for (String name : List.of("price-of-distance", "load-knee")) {
-                site.write(name, Experiment.of(library.find(name)));
-            }
+            site.write("price-of-distance", Experiment.of(library.find("price-of-distance")));
             for (var script : scripts.entrySet()) {
                 assertThat(site.write(script.getKey(), script.getValue()))
                         .as(script.getKey())
@@ -104,35 +126,26 @@ class LessonTest {
             site.finish(List.of(), null);
         }
         List<String> cards = new ArrayList<>();
+        List<String> flaws = new ArrayList<>();
         for (String name : scripts.keySet()) {
             try (Opened opened = screen.open(
                     folder.resolve("site").resolve(SiteMap.lessonPage(name)), "", phone())) {
                 cards.add("# " + name);
                 cards.addAll(Student.finishLesson(opened.ready()));
+                flaws.add(opened.page().evaluate(FLAWS).toString());
             }
         }
         Path stored = Path.of("src/test/resources/browser/lessons.txt");
         if ("rewrite".equals(System.getProperty("anachron.golden"))) {
             Files.write(stored, cards);
         }
+        assertThat(flaws).containsOnly("");
         assertThat(stored)
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(String.join("\n", cards));
-        try (Opened opened = screen.open(folder.resolve("site/experiments/load-knee.html"))) {
+        try (Opened opened =
+                screen.open(folder.resolve("site/experiments/price-of-distance.html"))) {
             opened.isAccessible();
-        }
-
-        List<LessonScript.Step> asked = scripts.values().stream()
-                .flatMap(one -> one.steps().stream())
-                .filter(step -> !step.ask().isEmpty())
-                .toList();
-        for (int place = 0; place < 3; place++) {
-            int always = place;
-            assertThat(asked.stream()
-                            .filter(step -> step.choices()
-                                    .get(Math.min(always, step.choices().size() - 1))
-                                    .equals(step.answer())))
-                    .hasSizeLessThan(asked.size() * 6 / 10);
         }
     }
 

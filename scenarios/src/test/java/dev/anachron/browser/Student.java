@@ -19,8 +19,9 @@ final class Student {
 
     private static final String SEEN = """
     document.querySelector('.words-of-step').innerText.replace(/\\s+/g, ' ') + '\\n    '
-      + Array.from(document.querySelectorAll('.walkthrough :is(.fitted:not([hidden]) .party, .chart > svg > title)'),
-        one => one.title || one.textContent).join('; ')""";
+      + Array.from(document.querySelectorAll('.walkthrough :is(.fitted:not([hidden]) .party, .chart > svg > title, .operation, .step-diagram li)'),
+        one => (one.title || one.textContent)
+          + Array.from(one.querySelectorAll('.entries i'), cell => ` ${cell.textContent}${cell.className ? '' : '?'}`).join('').replace(/^ /, ': ')).join('; ')""";
 
     private Student() {}
 
@@ -32,10 +33,9 @@ final class Student {
         Locator onward = page.locator(".choices :is(.choice, :text-is('Next'))");
         while (true) {
             opened.until("Anachron.lesson?.player.frame === 0");
-            cards.add(page.evaluate(SEEN).toString().strip());
-            assertThat(page.evaluate(ALL_IN_SIGHT))
-                    .as(cards.get(cards.size() - 1))
-                    .isEqualTo(true);
+            List<?> seen = (List<?>) page.evaluate("[" + SEEN + ", " + ALL_IN_SIGHT + "]");
+            cards.add(seen.get(0).toString().strip());
+            assertThat(seen.get(1)).as(cards.get(cards.size() - 1)).isEqualTo(true);
             assertThat(page.locator("body > :not(.walkthrough):visible").count())
                     .isZero();
             if (onward.count() == 0) {

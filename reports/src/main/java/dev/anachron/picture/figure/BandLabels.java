@@ -37,10 +37,9 @@ final class BandLabels {
 
     private BandLabels() {}
 
-    static BandLabels of(Figure figure, double left, double width) {
+    static BandLabels of(Figure figure, double left, double width, double right) {
         BandLabels labels = new BandLabels();
         record Wanted(double x, String words) {}
-        double right = FigureLayout.WIDTH - FigureLayout.MARGIN;
         List<Wanted> wanted = new ArrayList<>();
         for (Figure.Band band : figure.bands()) {
             wanted.add(new Wanted(left + figure.x().fraction(band.from()) * width, band.label()));
@@ -74,7 +73,7 @@ final class BandLabels {
     }
 
     /** Adds the words above the plot, and the lines at both ends of bands and at guides. */
-    void draw(Box plot, Canvas canvas) {
+    void draw(Box plot, double right, Canvas canvas) {
         List<Segment> rules = new ArrayList<>();
         for (Label label : labels) {
             canvas.text(LOOK, Anchor.START, label.x, plot.y() - 7 - label.row * ROW, label.words);
@@ -89,7 +88,7 @@ final class BandLabels {
             canvas.text(
                     LOOK,
                     Anchor.END,
-                    FigureLayout.WIDTH - FigureLayout.MARGIN,
+                    right,
                     plot.y() - 7 - MOST_ROWS * ROW,
                     "and " + hidden + " more without a label");
         }

@@ -1,6 +1,7 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Role;
 
 import java.util.List;
 
@@ -90,6 +91,20 @@ public record Figure(
         return series.stream().filter(one -> !one.name().isEmpty()).toList();
     }
 
+    /** The series with these names, and unnamed ones in their colours; all if no name matches. */
+    public Figure only(List<String> names) {
+        List<Role> roles = series.stream()
+                .filter(one -> names.contains(one.name()))
+                .map(Series::role)
+                .toList();
+        List<Series> kept = series.stream()
+                .filter(one -> one.name().isEmpty()
+                        ? roles.contains(one.role())
+                        : names.contains(one.name()))
+                .toList();
+        return kept.isEmpty() ? this : new Figure(heading, x, y, kept, bands, guides);
+    }
+
     /** A text with one line per mark, for readers and tests. */
     public String text() {
         return FigureText.of(this);
@@ -103,5 +118,10 @@ public record Figure(
     /** The same for a file, with the name of its run in a corner. */
     public Drawing drawing(String source) {
         return FigureLayout.of(this, source);
+    }
+
+    /** The figure without its heading, legible on a phone. */
+    public Drawing compact() {
+        return FigureLayout.compact(this);
     }
 }

@@ -27,7 +27,7 @@ final class FigureLayout {
     static final double MARGIN = 24;
     private static final double LEGEND_ROW = 22;
     private static final double UNDER_PLOT = 54;
-    private static final double NARROWEST_PLOT = 240;
+    private static final Box PHONE = new Box(0, 0, 440, 440);
     private static final double TICK_ROOM = 60;
     private static final double LARGEST_TITLE = 23;
     private static final double SMALLEST_TITLE = 19;
@@ -37,25 +37,32 @@ final class FigureLayout {
     private static final Lettering AXIS = Lettering.muted(14);
 
     private final Figure figure;
+    private final Box page;
     private final Canvas canvas = new Canvas();
 
-    private FigureLayout(Figure figure) {
+    private FigureLayout(Figure figure, Box page) {
+        this.page = page;
         this.figure = figure;
     }
 
     static Drawing of(Figure figure, String source) {
-        return new FigureLayout(figure).drawing(source);
+        FigureLayout layout = new FigureLayout(figure, new Box(0, 0, WIDTH, HEIGHT));
+        return layout.drawing(layout.heading(), source);
     }
 
-    private Drawing drawing(String source) {
-        double y = legend(heading());
+    static Drawing compact(Figure figure) {
+        return new FigureLayout(figure, PHONE).drawing(0, "");
+    }
+
+    private Drawing drawing(double headingBottom, String source) {
+        double y = legend(headingBottom);
         double left = left();
-        SideLabels beside = new SideLabels(figure, WIDTH - MARGIN - left - NARROWEST_PLOT);
-        double width = Math.rint(WIDTH - MARGIN - beside.width() - left);
-        BandLabels labels = BandLabels.of(figure, left, width);
+        SideLabels beside = new SideLabels(figure, page.width() - MARGIN - left - page.width() / 4);
+        double width = Math.rint(page.width() - MARGIN - beside.width() - left);
+        BandLabels labels = BandLabels.of(figure, left, width, page.width() - MARGIN);
         double top = Math.rint(y + labels.height());
-        Box plot = new Box(left, top, width, Math.rint(HEIGHT - UNDER_PLOT - top));
-        labels.draw(plot, canvas);
+        Box plot = new Box(left, top, width, Math.rint(page.height() - UNDER_PLOT - top));
+        labels.draw(plot, page.width() - MARGIN, canvas);
         Place place = new Place(figure, plot);
         canvas.add(new Mark.Plot(
                 plot,
@@ -76,14 +83,18 @@ final class FigureLayout {
         beside.draw(place, canvas);
         xLabel(plot);
         notice(plot);
-        canvas.optionalText(Lettering.muted(12), Anchor.START, MARGIN, HEIGHT - 14, source);
+        canvas.optionalText(Lettering.muted(12), Anchor.START, MARGIN, page.height() - 14, source);
         return canvas.drawing(
-                new Style.Classes("figure"), WIDTH, HEIGHT, figure.title(), figure.alt());
+                new Style.Classes("figure"),
+                page.width(),
+                page.height(),
+                figure.title(),
+                figure.alt());
     }
 
     /** Title and subtitle; returns where they end. A long title is smaller, and then has more lines. */
     private double heading() {
-        double room = WIDTH - 2 * MARGIN;
+        double room = page.width() - 2 * MARGIN;
         double fitting = Math.floor(room / Lettering.plain(1, true).width(figure.title()));
         double size = Math.max(SMALLEST_TITLE, Math.min(LARGEST_TITLE, fitting));
         double y = lines(figure.title(), Lettering.plain(size, true), 36);
@@ -94,7 +105,7 @@ final class FigureLayout {
     private double lines(String words, Lettering look, double first) {
         double step = look.size() + 5;
         double y = first - step;
-        for (String line : TextWidth.lines(words, look, WIDTH - 2 * MARGIN, MOST_LINES)) {
+        for (String line : TextWidth.lines(words, look, page.width() - 2 * MARGIN, MOST_LINES)) {
             y += step;
             canvas.text(look, Anchor.START, MARGIN, y, line);
         }
@@ -110,7 +121,7 @@ final class FigureLayout {
         double used = 0;
         for (Series series : figure.legend()) {
             double width = keyWidth(series);
-            if (!row.isEmpty() && from + used + width > WIDTH - MARGIN) {
+            if (!row.isEmpty() && from + used + width > page.width() - MARGIN) {
                 keys(row, base);
                 base += LEGEND_ROW;
                 row.clear();
@@ -125,7 +136,7 @@ final class FigureLayout {
     }
 
     private void keys(List<Series> row, double base) {
-        double x = WIDTH
+        double x = page.width()
                 - MARGIN
                 - row.stream().mapToDouble(FigureLayout::keyWidth).sum();
         for (Series series : row) {
@@ -140,7 +151,7 @@ final class FigureLayout {
     }
 
     private void xLabel(Box plot) {
-        canvas.text(AXIS, Anchor.END, plot.right(), HEIGHT - 14, label(figure.x()));
+        canvas.text(AXIS, Anchor.END, plot.right(), page.height() - 14, label(figure.x()));
     }
 
     private void notice(Box plot) {

@@ -1,5 +1,5 @@
 // The network at the playhead: which links are cut, the sides of a partition, and the messages in flight.
-import { Access, Fate, NONE } from './codes.js';
+import { Access, Fate, NIL, NONE } from './codes.js';
 import { Film } from './film.js';
 import { interiorOf } from './interior.js';
 
@@ -107,7 +107,7 @@ export function messageLabel(film, row, plain) {
   if (plain === null || film.parties[from[row]].client) {
     return name;
   }
-  return film.parties[to[row]].client ? (answer[row] === NONE ? 'no' : name) : plain.messages[name] ?? '';
+  return film.parties[to[row]].client ? (answer[row] === NONE ? 'no' : name === NIL ? 'nothing' : name) : plain.messages[name] ?? '';
 }
 
 /**

@@ -7,14 +7,16 @@ import { TERM_COLOURS } from './interior.js';
 const TARGET = 32;
 const RING = 6;
 const PHASES = { 'travels': 'under way', 'waits': 'waiting', 'lost': 'lost', 'arrived': 'arrived' };
-/** By the size of a card: the letters of names, values, roles and a log's terms in pixels. */
+/** By the size of a card: the letters of names, values, roles and a log's terms in pixels, and the lines below the name. */
 const DETAILS = {
-  'large': { name: 25, value: 21, role: 17, term: 16 },
-  'medium': { name: 20, value: 17, role: 15, term: 14 },
-  'little': { name: 17, value: 14, role: 12, term: 12 },
-  'tiny': { name: 13, value: 0, role: 0, term: 0 }
+  'large': { name: 25, value: 21, role: 17, term: 16, rows: 4 },
+  'medium': { name: 20, value: 17, role: 15, term: 14, rows: 3 },
+  'little': { name: 17, value: 14, role: 12, term: 12, rows: 2 },
+  'tiny': { name: 13, value: 0, role: 0, term: 0, rows: 0 }
 };
 const LEAST_LETTERS = 12;
+/** Objects with this many characters in all share a line. */
+const SHORT_LINE = 14;
 const ruler = /** @type {!CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
 ruler.font = '700 100px system-ui, sans-serif';
 
@@ -98,6 +100,16 @@ function log(cells) {
 
 /**
  * @param {!PartyState} state
+ * @param {string} size
+ * @return {!Array<string>} the objects that have room on its card
+ */
+function shownObjects({ objects, value, role, log, timeout, badges }, size) {
+  const used = [role, size !== 'little' && log.length, size === 'large' && timeout?.name, ...badges].filter(Boolean).length;
+  return value.length <= SHORT_LINE ? objects : objects.slice(0, Math.max(1, DETAILS[size].rows - used));
+}
+
+/**
+ * @param {!PartyState} state
  * @param {!Box} box
  * @param {string} size
  * @return {!Array<?Sketch>}
@@ -108,12 +120,14 @@ function lines(state, box, size) {
   if (state.client || size === 'tiny') {
     return [line('name', state.name, detail.value || detail.name, width), line('value', state.role || state.value, detail.role, width)];
   }
+  const values = state.objects.length > 1 && state.value.length > SHORT_LINE ? shownObjects(state, size) : [state.value];
   const hasEra = widthOf(state.name, detail.name) + 0.85 * widthOf(state.era, LEAST_LETTERS) < width;
   return [
     sketch('span', { class: 'title' }, [line('name', state.name, detail.name, width),
       hasEra ? line('era', state.era, detail.role, width - widthOf(state.name, detail.name)) : null]),
     line('role', state.role, detail.role, width * 1.1),
-    line('value', state.value, detail.value, width),
+    ...values.map((text, i) => line(values.length > 1 ? 'value several row-' + i : 'value', text, values.length > 1 ? detail.role : detail.value, width)),
+    ...state.badges.map(({ kind, text }, i) => line(`detail ${kind} row-${i}`, text, detail.term, width - 8)),
     size === 'little' && state.value !== '' ? null : log(fitting(state.log, detail.term, width)),
     size === 'large' && state.timeout?.name ? line('timer', 'timer: ' + state.timeout.name, LEAST_LETTERS, width) : null];
 }
@@ -135,7 +149,8 @@ function ring(box, timeout) {
  */
 function description(state) {
   const last = state.log[state.log.length - 1];
-  return [state.name, state.client && 'client', state.role, state.era, state.value, last && 'log up to ' + last.slot,
+  return [state.name, state.client && 'client', state.role, state.era, state.value, ...state.badges.map(one => one.text),
+    last && 'log up to ' + last.slot,
     state.timeout && (state.timeout.name || 'time-out') + ' in ' + spanText(state.timeout.leftNanos), ...state.notes]
     .filter(Boolean).join(', ');
 }
@@ -160,18 +175,21 @@ export class ClusterPainter {
   }
 
   /**
-   * Above a card: its notes, and its shard or region unless a frame names that.
+   * Above a card: its notes, the number of keys that it omits, and its shard or region unless a frame names that.
    *
    * @param {!Array<!PartyState>} states
    * @return {!Array<!CardTag>}
    */
   tags(states) {
     const { cards, frames, size, sides } = this.layout;
-    return states.flatMap(({ party, client, notes }) => {
+    return states.flatMap(state => {
+      const { party, client, notes } = state;
+      const more = state.keys - shownObjects(state, size.name).length;
       const neutral = client && !sides.some(side => side.clients.includes(party));
       const place = neutral ? (sides.length === 2 ? 'on both sides' : 'on several sides') : '';
       const groups = [this.parties[party].shard, this.parties[party].region];
-      const text = [...notes, place, ...groups.filter(name => !frames.some(frame => frame.name === name))]
+      const text = [...notes, more > 0 && `+${more} ${more === 1 ? 'key' : 'keys'}`, place,
+        ...groups.filter(name => !frames.some(frame => frame.name === name))]
         .filter(Boolean).join(' · ');
       const card = cards.get(party);
       return text === '' || size.name === 'tiny' ? [] : [{ party, text,

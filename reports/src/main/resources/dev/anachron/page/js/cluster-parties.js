@@ -1,5 +1,5 @@
 // What each node and client shows at the playhead. Nothing here depends on later events.
-import { Access, Mark, NONE } from './codes.js';
+import { Access, Mark, NIL, NONE } from './codes.js';
 import { Film, lastNotAbove, spanText } from './film.js';
 import { interiorOf } from './interior.js';
 
@@ -36,13 +36,19 @@ export class ClusterParties {
     const log = draws('logs') ? this.logEnd(party, at) : [];
     const row = this.lastOperation(party, at);
     const timeout = look === 'down' || !draws('timers') ? null : inside.timeout(party, at);
+    const held = this.held(party, at);
+    const shown = held.filter(one => !inside.objects.has(key) || one.name === key);
+    const objects = shown.map(one => one.name + ' = ' + one.value);
     return {
-      party, client, log,
+      party, client, log, objects,
+      keys: held.length,
+      badges: [...shown.flatMap(one => this.versionBadges(one, plain)), ...this.quorumBadges(party, at, plain)],
       look: look === 'stands' && !draws('roles') ? '' : look,
       name: film.name(party),
       role: !draws('roles') && look !== 'down' && look !== 'paused' ? '' : look === 'outvoted' ? 'thinks it leads' : inside.condition(party, at),
       era: draws('terms') && inside.fieldsOf(party, 'EPOCH').length > 0 ? inside.era(party, at) : '',
-      value: client ? this.progress(row, at) : this.held(party, at, key) || (plain ? '' : this.firstField(party, at, log)),
+      value: client ? this.progress(row, at) + this.latency(row, at, plain)
+        : objects.join(', ') || (plain ? '' : this.firstField(party, at, log)),
       wrong: row !== NONE && film.operations.returned[row] <= at && film.operations.mark[row] === Mark.OLD,
       timeout: timeout && plain ? { ...timeout, name: '' } : timeout,
       notes: this.notes(party, at)
@@ -94,23 +100,33 @@ export class ClusterParties {
   }
 
   /**
-   * The node's value of the object of interest, or else of its first objects.
-   *
    * @param {number} node
    * @param {number} at
-   * @param {string} key
-   * @return {string}
+   * @return {!Array<{name: string, value: string, versions: {text: string}}>} its objects
    */
-  held(node, at, key) {
-    const objects = this.inside.objects;
-    const texts = [];
-    for (const name of objects.has(key) ? [key] : this.keys) {
-      const held = this.inside.held(objects.get(name).held.get(node), at);
-      if (held !== null && held.value !== '' && texts.push(name + ' = ' + held.value) === 2) {
-        break;
-      }
-    }
-    return texts.join('').length <= 12 ? texts.join(', ') : texts[0];
+  held(node, at) {
+    return this.keys.map(name => ({ name, ...this.inside.held(this.inside.objects.get(name).held.get(node), at) })).filter(one => one.value);
+  }
+
+  /** The timestamp, number or vector of each version of an object. */
+  versionBadges({ name, versions }, /** ?PlainPicture */ plain) {
+    const text = versions.text.split(' ').flatMap(version => plain?.versions?.[version] ?? []).join(' | ');
+    return text === '' ? [] : [{ kind: 'of-version', text: this.keys.length > 1 ? `${name}: ${text}` : text }];
+  }
+
+  /** Whether the node counted for the latest write and the latest read, once they are done. */
+  quorumBadges(/** number */ node, /** number */ at, /** ?PlainPicture */ plain) {
+    const { id, kind, invoked, returned } = this.film.operations;
+    return !plain?.quorums ? [] : ['write', 'read'].filter(word => {
+      const row = Array.from(id.keys()).filter(one => invoked[one] <= at && (kind[one] === Access.READ) === (word === 'read')).pop();
+      return returned[row] <= at && plain.quorums[id[row]]?.includes(this.film.name(node));
+    }).map(word => ({ kind: 'of-' + word, text: word + ' quorum' }));
+  }
+
+  /** How long an operation took, if it has ended. */
+  latency(/** number */ row, /** number */ at, /** ?PlainPicture */ plain) {
+    const { invoked, returned } = this.film.operations;
+    return plain?.draws.includes('latencies') && returned[row] <= at ? ' after ' + spanText(Number((returned[row] - invoked[row]).toPrecision(2))) : '';
   }
 
   /**
@@ -161,7 +177,7 @@ export class ClusterParties {
     }
     const result = film.word(operations.result[row]);
     if (operations.kind[row] === Access.READ) {
-      return (operations.mark[row] === Mark.OLD ? 'got old ' : 'got ') + result;
+      return result === NIL ? 'got nothing' : (operations.mark[row] === Mark.OLD ? 'got old ' : 'got ') + result;
     }
     return '✓ ' + (result || call);
   }

@@ -23,7 +23,7 @@ const CAPTION = 34;
 /** A large cluster scrolls before it gets smaller than this. */
 const LEAST_SCALE = 0.45;
 /** A smaller room gets a picture of this size, scaled down. */
-const LEAST = { width: 340, height: 370 };
+const LEAST = { width: 340, height: 390 };
 
 /**
  * The picture's size in its own pixels, and how many of the screen's each of them takes.
@@ -126,13 +126,18 @@ class ClusterView {
    * @return {!ClusterMarks}
    */
   place({ width, height }, clients, grips) {
-    const key = [width, height, clients, grips.map(grip => grip.fault)].join('|');
+    const key = [width, height, clients, grips.map(grip => grip.fault), this.stage.plain === null].join('|');
     if (this.placed === null || this.placed.key !== key) {
       const { nodes, film: { parties } } = this;
       const network = new ClusterNetwork(grips);
       const sharded = parties.some(party => party.shard);
       const groups = parties.map(party => (sharded ? party.shard : party.region) || '');
-      const layout = clusterLayout({ nodes, clients, groups, width, height, sides: network.sides(nodes, clients) });
+      const sides = network.sides(nodes, clients);
+      // In a lesson, nodes always stand where its first partition needs them.
+      const parted = this.stage.plain && sides.length === 1 && this.film.faults
+        .map(fault => new ClusterNetwork(interiorOf(this.film).gripsAt(fault.atNanos)).sides(nodes, clients)).find(all => all.length > 1);
+      const layout = clusterLayout({ nodes, clients, groups, width, height, sides: parted || sides });
+      Object.assign(layout, parted ? { sides, walls: [] } : {});
       this.placed = { key, marks: new ClusterMarks(layout, network) };
     }
     return this.placed.marks;

@@ -3,6 +3,9 @@
 /** No row, word or party. */
 export const NONE = -1;
 
+/** The value of an object that does not exist. */
+export const NIL = 'nil';
+
 /** @enum {number} how a message ended */
 export const Fate = { DELIVERED: 0, LOST: 1, UNDER_WAY: 2, COPY: 3 };
 

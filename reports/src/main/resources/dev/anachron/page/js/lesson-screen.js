@@ -3,6 +3,7 @@ import { clusterView } from './cluster.js';
 import { button, make, patch, sketch } from './elements.js';
 import { Film } from './film.js';
 import { inspect } from './inspector.js';
+import { stepDiagram } from './lesson-diagram.js';
 import { StepPlayer } from './lesson-player.js';
 import { copyResults } from './progress.js';
 import { Stage } from './stage.js';
@@ -19,6 +20,7 @@ export class LessonScreen {
     this.top = make(this.root, 'div', 'heading');
     this.box = /** @type {!HTMLElement} */ (make(this.root, 'div', 'fitted'));
     this.chart = make(this.root, 'div', 'chart');
+    this.diagram = make(this.root, 'div', 'step-diagram');
     this.card = make(this.root, 'div', 'question');
     this.stage = new Stage(films);
     this.player = new StepPlayer(this.stage);
@@ -58,7 +60,6 @@ export class LessonScreen {
     const drawing = this.asks() ? undefined : document.querySelectorAll('template[data-chart]')[chart ?? -1];
     this.chart.replaceChildren(...(drawing ? [drawing.content.cloneNode(true)] : []));
     this.chart.hidden = !drawing;
-    this.box.hidden = Boolean(drawing);
     this.stage.plain = plain ?? null;
     this.stage.go(from, { film: this.stage.films[film], selection: null });
     this.player.play(number < this.plan.steps.length ? from : to, this.asks() ? from : to);
@@ -75,7 +76,7 @@ export class LessonScreen {
         sketch('p', { class: 'ways' }, this.plan.links.map(({ href, textContent }) => sketch('a', { key: href, href }, textContent)))];
     }
     if (this.asks()) {
-      return [context ? sketch('p', {}, context) : null, sketch('h2', {}, ask)];
+      return [sketch('h2', {}, ask), context ? sketch('p', { key: 'context' }, context) : null];
     }
     const right = ask && choices[this.chosen.get(this.number)] === answer;
     return [ask ? sketch('h2', { class: right ? 'good' : 'bad' }, right ? `✓ ${answer}, as you said.` : `✕ The right answer is ‘${answer}’.`) : null,
@@ -92,7 +93,8 @@ export class LessonScreen {
       this.show(number);
     };
     if (this.asks()) {
-      return [back, ...choices.map((choice, place) => button(choice, () => choose(place), { class: 'choice' }))];
+      // The choices have a row of their own, so that a double click on Next hits none.
+      return [sketch('div', {}, choices.map((choice, place) => button(choice, () => choose(place), { class: 'choice' }))), back];
     }
     return number === steps.length
       ? [back, this.score() === '' ? null : button('Copy my results', copyResults), leave && button('Close', leave, { class: 'next' })]
@@ -107,6 +109,9 @@ export class LessonScreen {
       sketch('span', { class: 'count' }, `${Math.min(this.number + 1, steps.length)} of ${steps.length}`)]);
     patch(this.card, [sketch('div', { class: 'words-of-step', tabindex: 0, role: 'status' }, [inspect(this.stage), ...this.words()]),
       sketch('div', { class: 'choices' }, this.buttons())]);
+    const diagram = this.chart.hidden ? stepDiagram(this.step(), this.stage.film, this.stage.at, this.asks()) : [];
+    patch(this.diagram, diagram);
+    this.box.hidden = !this.chart.hidden || diagram.length > 0;
     if (!this.box.hidden) {
       this.views[this.step().film].draw();
     }

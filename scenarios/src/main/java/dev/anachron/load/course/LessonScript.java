@@ -2,6 +2,7 @@ package dev.anachron.load.course;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Fields;
@@ -36,9 +37,13 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
             "ask",
             "choices",
             "answer",
+            "points",
+            "ladder",
             "chart",
-            "experiment");
-    private static final List<String> DETAILS = List.of("roles", "terms", "logs", "timers");
+            "experiment",
+            "curves");
+    private static final List<String> DETAILS = List.of(
+            "roles", "terms", "logs", "timers", "versions", "quorums", "latencies", "operations");
 
     /**
      * One card, and the part of a run that plays with it. With a question, it plays after the choice.
@@ -46,8 +51,11 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
      * @param messages the labels of those messages between nodes that are drawn, by their names
      * @param draws what nodes show beside their values
      * @param term the concept that {@code say} defines; empty for none
+     * @param pointsNanos when each operation takes effect, in the order of their beginnings
+     * @param ladder lines that take the place of the cluster, the highest first
      * @param timeSpent whether "Where the time went" takes the place of the cluster
      * @param experiment the scenario whose curve does so; empty for none
+     * @param curves the names in the legend to keep; empty for all
      */
     public record Step(
             int variant,
@@ -60,8 +68,11 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
             String ask,
             List<String> choices,
             String answer,
+            List<Long> pointsNanos,
+            List<String> ladder,
             boolean timeSpent,
-            String experiment) {}
+            String experiment,
+            List<String> curves) {}
 
     /** The lesson of this name that comes with Anachron, or else the file beside a syllabus. */
     static Source find(Source syllabus, String name) throws UnreadableFileException {
@@ -81,15 +92,14 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
         problems.throwIfAny();
         String title =
                 Objects.requireNonNull(fields).require("title", "One server", String::strip, "");
-        Tree written = fields.need(
-                "scenario", "{ name: one, duration: 1s, cluster: { protocol: raft, nodes: 1 } }");
+        fields.need("scenario", "failover.yaml");
         fields.need("steps", "[{ to: 1s, say: The client writes. }]");
         problems.throwIfAny();
-        Scenario scenario = ScenarioLoader.loadPart(
-                        source, Tree.mappingOf(written, fields.placeOf("scenario")))
-                .scenario();
+        Scenario scenario = scenario(source, fields);
         List<Step> steps = new ArrayList<>();
-        steps.add(new Step(0, 0, 0, Map.of(), List.of(), "", "", "", List.of(), "", false, ""));
+        steps.add(new Step(
+                0, 0, 0, Map.of(), List.of(), "", "", "", List.of(), "", List.of(), List.of(),
+                false, "", List.of()));
         fields.eachMap(
                 "steps",
                 "a step",
@@ -100,6 +110,22 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
         }
         problems.throwIfAny();
         return new LessonScript(title, scenario, List.copyOf(steps.subList(1, steps.size())));
+    }
+
+    /** The scenario is written in place, or in a file beside the steps. */
+    private static Scenario scenario(Source source, Fields fields) throws InvalidScenarioException {
+        Tree written = fields.find("scenario");
+        if (written instanceof Tree.Scalar name) {
+            try {
+                Source file = SourceFiles.beside(source, Tree.textOf(name), "a scenario");
+                return ScenarioLoader.load(file, Overrides.NONE).scenario();
+            } catch (UnreadableFileException e) {
+                fields.problems().add(name.place(), String.valueOf(e.getMessage()));
+                fields.problems().throwIfAny();
+            }
+        }
+        return ScenarioLoader.loadPart(source, Tree.mappingOf(written, fields.placeOf("scenario")))
+                .scenario();
     }
 
     private static Step step(Fields fields, Step before, Scenario scenario) {
@@ -146,8 +172,11 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
                 ask.isEmpty()
                         ? ""
                         : fields.require("answer", "Yes", Names.oneOf(choices, name -> name), ""),
+                Fields.scalars(fields.find("points"), Quantities::duration, problems),
+                Fields.scalars(fields.find("ladder"), String::strip, problems),
                 fields.optional("chart", Names.oneOf(List.of("where-the-time-went"), name -> name))
                         != null,
-                fields.read("experiment", String::strip, ""));
+                fields.read("experiment", String::strip, ""),
+                Fields.scalars(fields.find("curves"), String::strip, problems));
     }
 }

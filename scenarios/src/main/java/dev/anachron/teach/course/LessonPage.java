@@ -38,6 +38,9 @@ final class LessonPage {
             JsonObject plain = one.putObject("plain");
             step.draws().forEach(plain.putArray("draws")::add);
             step.messages().forEach(plain.putObject("messages")::put);
+            QuorumDetails.add(plain, step.draws(), report.variants().get(step.variant()));
+            step.pointsNanos().forEach(one.putArray("points")::add);
+            step.ladder().forEach(one.putArray("ladder")::add);
             if (!step.ask().isEmpty()) {
                 step.choices()
                         .forEach(one.put("ask", step.ask())
@@ -49,7 +52,8 @@ final class LessonPage {
                             : Optional.ofNullable(curves.get(step.experiment())))
                     .ifPresent(figure -> {
                         one.put("chart", charts.size());
-                        charts.add(Svg.render(figure.drawing(), "chart-" + charts.size()));
+                        charts.add(Svg.render(
+                                figure.only(step.curves()).compact(), "chart-" + charts.size()));
                     });
         }
         long events = PageView.eventsOfEach(report.variants().size());

@@ -146,6 +146,15 @@ lessons:
         run: use-cases
         variant: quorums
 
+  - scenario: comment-thread
+    part: The order of events
+    teaches: Causal consistency.
+    steps: comment-thread
+
+  - scenario: one-then-zero
+    teaches: Linearizability, and the weaker promises below it.
+    steps: one-then-zero
+
   - scenario: quorum-overlap
     part: Enough copies agree
     teaches: Read quorums and write quorums.
@@ -274,6 +283,10 @@ lessons:
         answer: >-
           Only after it has made sure that it still leads. One that was voted out does not know it.
         variant: read-index
+
+  - scenario: raft-log-figure
+    teaches: How Raft repairs a log.
+    steps: raft-log-figure
 
   - scenario: gc-pause-lock
     part: One at a time

@@ -211,7 +211,8 @@ class ExercisesTest {
         Source start = new Source(
                 "start.yaml", StartingPoint.of(new Source("failover.yaml", blocks[1]), ""));
         Exercise exercise = SyllabusReader.read(
-                        new Source("week.yaml", blocks[5]), List.of("failover"))
+                        new Source("week.yaml", blocks[7].replace("steps: steps.yaml", "")),
+                        List.of("failover"))
                 .lessons()
                 .get(0)
                 .exercises()

@@ -70,6 +70,21 @@ final class LessonClaims {
                             "last-write-wins",
                             (run, text) -> text.contains(", " + lostItems(run) + " item"))),
             lesson(
+                    "comment-thread",
+                    happens("saw the answer", "replicas", LessonClaims::missesTheQuestion),
+                    never("With one log", "one-log", LessonClaims::missesTheQuestion)),
+            lesson(
+                    "one-then-zero",
+                    happens("had to see it", "not-linearizable", LessonClaims::misses),
+                    never("asks a second replica", "linearizable", LessonClaims::misses),
+                    happens("a fair answer", "under-way", LessonClaims::goesBack)),
+            lesson(
+                    "raft-log-figure",
+                    new Claim(
+                            "The first three",
+                            "raft",
+                            (run, text) -> done(run).size() == 3 && unanswered(run) == 1)),
+            lesson(
                     "quorum-overlap",
                     new Claim("sees every finished write", "r3", (run, text) -> {
                         var cluster = run.variant().setup().cluster();
@@ -208,6 +223,15 @@ final class LessonClaims {
 
     private static boolean misses(Operation write, Operation read) {
         return !write.isRead() && read.isRead() && laterButOlder(write, read);
+    }
+
+    private static boolean missesTheQuestion(Operation a, Operation b) {
+        return a.client().equals(b.client())
+                && a.precedes(b)
+                && a.command().key().equals("b")
+                && !a.value().equals(Value.NIL)
+                && b.command().key().equals("a")
+                && b.value().equals(Value.NIL);
     }
 
     private static boolean goesBack(Operation a, Operation b) {

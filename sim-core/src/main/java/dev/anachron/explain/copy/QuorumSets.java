@@ -70,6 +70,25 @@ public record QuorumSets(StoryBuilder story, Change change) {
         return story.told().has(Copy.Overlap.class) ? story.told().list() : List.of();
     }
 
+    /** The replicas that counted for an answered operation; empty if the trace does not show them. */
+    public static List<NodeId> of(Operation operation, Dossier run) {
+        StoryBuilder story = new StoryBuilder(run.part(operation));
+        if (operation.isRead()) {
+            return Exchange.of(operation, story.trace()).heard().stream()
+                    .map(Fact.Served.Heard::replica)
+                    .toList();
+        }
+        Change change = Change.of(operation);
+        Noted made = new VersionPresence(change, story.part).made();
+        if (made != null) {
+            new QuorumSets(story, change).tellConfirmed(made, operation.returnedNanos());
+        }
+        return story.told()
+                .all(Copy.Confirmed.class)
+                .flatMap(one -> one.replicas().stream())
+                .toList();
+    }
+
     /** Tells who had confirmed the change when its coordinator acknowledged it; returns whether the trace shows that. */
     boolean tellConfirmed(Noted made, long untilNanos) {
         Fact.Written write = (Fact.Written) made.fact();

@@ -46,4 +46,4 @@ steps:
     from: 2150ms
     to: 2400ms
     term: Strong consistency
-    say: Here every read goes to the leader, and none is stale. The replicas behave like one server. Such a store is called linearizable.
+    say: The replicas behave like one server, so no read is stale. Here bob asks the leader, which first makes sure that it still leads. A later lesson gives the exact rule.

@@ -16,11 +16,13 @@ scenario:
     asking: { cluster.settings.reads: read-index, expect: { stale-reads: "= 0" } }
 steps:
   - messages: { AppendEntries: copy, RequestVote: "vote?", "VoteReply: yes": "yes", "VoteReply: no": "no" }
-    draws: [roles, terms]
+    draws: [roles, terms, logs]
     from: 990ms
     to: 1200ms
     term: Log
-    say: A Raft leader keeps all writes in a list, its log, and copies it to the followers. Once a majority has a write of its own term, the log is committed, or final, up to there.
+    say: A Raft leader keeps all writes in a list, its log, and copies it to the followers. Each box is an entry, and shows its term. A leader begins with an empty entry, so ann's write is the second.
+  - term: Committed
+    say: Once a majority has an entry of the leader's own term, the log is committed, or final, up to there. When a server learns that, it changes x, and the box gets a solid border.
   - to: 2030ms
     say: A partition cuts the leader n1 off, together with ann.
   - ask: Can n2 and n3 elect a leader without n1?
@@ -28,8 +30,6 @@ steps:
     to: 2900ms
     say: They are a majority. n1 hears nothing of the new term.
   - say: Servers refuse a candidate whose log is behind theirs, so a new leader has all committed writes.
-  - term: Paxos
-    say: This older algorithm calls a would-be leader a proposer, and voters acceptors. A proposer asks a majority what they have accepted, and must adopt the value of the latest round.
   - to: 3300ms
     say: bob writes 2, and the new leader commits it.
   - ask: In this store a leader answers reads from its own copy. What does ann get from n1?

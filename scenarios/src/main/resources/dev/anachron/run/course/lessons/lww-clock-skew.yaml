@@ -15,16 +15,17 @@ scenario:
     counted: { cluster.settings.order: read-first, expect: { linearizable: holds } }
 steps:
   - messages: { Put: copy }
+    draws: [versions]
+    to: 300ms
     term: Timestamp
-    say: The server that takes a write marks it with the time on its own clock. Replicas keep the value with the greatest timestamp.
-  - to: 300ms
-    term: Clock skew
-    say: No two clocks agree exactly. That of n1 is 2 s ahead. ann writes 1 there.
+    say: ann writes 1 at n1. The server that takes a write marks it with the time on its own clock. Replicas keep the value with the greatest timestamp.
+  - term: Clock skew
+    say: No two clocks agree exactly. That of n1 is 2 s ahead, so it marked her write with 2.11 s when the true time was 0.11 s.
   - ask: One second later, bob writes 2 at n2. Then he reads. What does he get?
     choices: [1, 2, An error]
     answer: 1
     to: 1700ms
-    say: By the timestamps, ann's write is a second newer than his. Every replica drops his 2, though he is told that it is done.
+    say: His write gets the timestamp 1.11 s, so ann's seems a second newer. Every replica drops his 2, though he is told that it is done.
   - variant: counted
     messages: { Put: copy, Get: "your number?", GetReply: my number }
     from: 300ms

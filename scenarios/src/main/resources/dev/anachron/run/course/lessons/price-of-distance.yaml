@@ -15,6 +15,7 @@ scenario:
     eventual: { clients.bob.consistency: eventual, clients.bob.routing: sticky, script.2.asks: n3, expect: { latency.read.max: "2ms ± 5%" } }
 steps:
   - variant: eventual
+    draws: [latencies]
     from: 3900ms
     say: Nothing fails in this lesson. The leader n1 is in the US, and bob is in Europe. A message needs 40 milliseconds (ms) across the ocean, and 1 ms nearby.
   - to: 4100ms
@@ -26,19 +27,14 @@ steps:
     choices: [2 ms, 40 ms, 80 ms]
     answer: 80 ms
     to: 4200ms
-    say: Only the leader knows the newest value. The request crosses the ocean, and so does the answer.
+    say: n3 has the newest value, but cannot know that. So bob asks the leader. The request crosses the ocean, and so does the answer.
   - chart: where-the-time-went
     say: Each bar divides a latency by what the request waited for. The strong read spent its time on the network, so faster servers would not help.
   - ask: The two regions move twice as far apart. Which reads get slower?
     choices: [Strong ones, Eventual ones, Both]
     answer: Strong ones
     experiment: price-of-distance
+    curves: [strong, bounded, eventual]
     say: The curves show the mean latency of many similar runs, as the delay between the regions grows. Each line of the grid is ten times the one below. Bounded reads stay quick until the distance makes n3 too stale for their limit.
   - term: PACELC
     say: During a partition (P), choose availability (A) or consistency (C). Else (E), choose low latency (L) or consistency (C). You pay the second price every day.
-  - say: Distance is not the only price. Each server also saves every write on its disk. Such a flush takes 2 ms here, one after the other. The next chart calls the servers nodes, and their algorithm Raft.
-  - ask: Clients raise their writes from 300 to 600 a second. What happens to the latency?
-    choices: [It stays, It doubles, It grows far more]
-    answer: It grows far more
-    experiment: load-knee
-    say: A disk manages 500 a second, so a queue grows. One flush for many writes, called group commit, avoids it. p95 is the latency that 95 of 100 stay below.

@@ -22,6 +22,7 @@ scenario:
       expect: { linearizable: violated }
 steps:
   - messages: { Put: copy, PutReply: stored }
+    draws: [quorums]
     from: 1050ms
     to: 1300ms
     term: Write quorum
@@ -38,7 +39,7 @@ steps:
     to: 1600ms
     say: Any two replicas include one that has the write. Its value wins because it is the newest, even if most answers are older.
   - term: Quorum overlap
-    say: If R + W > N, the R replicas of a read always include one of the W that have a write. Otherwise a read can miss all of them.
+    say: If R + W > N, the R replicas of a read always include one of the W that have a write. Here n2 is in both quorums. With smaller ones, a read can miss all of them.
   - variant: unfinished
     from: 1050ms
     to: 1400ms

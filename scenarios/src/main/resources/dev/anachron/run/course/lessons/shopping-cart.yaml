@@ -10,16 +10,18 @@ scenario:
     - { at: 1100ms, client: ann, write: { cart: tea } }
     - { at: 1300ms, client: bob, write: { cart: jam } }
     - { at: 3s, client: ann, read: cart }
+    - { at: 3300ms, client: ann, write: { cart: tea+jam } }
   faults: [{ at: 1s, for: 1s, partition: [[n1, ann], [n2, bob]] }]
   variants:
-    versions: { cluster.settings.versions: dotted }
+    versions: { cluster.settings.versions: dotted, cluster.settings.order: own-count }
 steps:
   - from: 900ms
     to: 1050ms
     say: This shop chooses availability. It has no leader, and each replica takes writes, even during a partition.
   - to: 1500ms
     say: ann and bob share an empty cart. She saves it with tea in it. A little later he saves it with jam.
-  - say: Each write carries its time. When replicas disagree, the one with the later time counts.
+  - draws: [versions]
+    say: Each write carries its time. When replicas disagree, the one with the later time counts.
   - ask: The partition ends. What is in the cart?
     choices: [tea, jam, Both]
     answer: jam
@@ -30,11 +32,12 @@ steps:
   - variant: versions
     from: 1500ms
     term: Version vector
-    say: We replay this. Now each write carries a summary of the writes that its client had seen, a version vector. It replaces only those.
+    say: We replay this. Now each write carries a version vector. It counts the writes at n1 and at n2 that it knows, itself included. A write replaces only those that it knows.
   - ask: The partition ends. What do the replicas keep?
     choices: [tea, jam, Both]
     answer: Both
     to: 3100ms
-    say: Neither client had seen the other's write. The next reader gets both carts.
-  - term: Merging
-    say: Before she saves again, ann must make one cart of the two, by uniting the items. Payments from one account cannot be merged so. They must happen one after the other.
+    say: Each vector counts a write that the other lacks, so the writes are concurrent. The next reader gets both carts.
+  - to: 3900ms
+    term: Merging
+    say: ann unites the two carts, and saves. Her vector covers both, so her cart replaces them. Payments from one account cannot be merged so. They must happen one after the other.

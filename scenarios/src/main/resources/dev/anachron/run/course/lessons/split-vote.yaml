@@ -33,8 +33,10 @@ steps:
     answer: Random time-outs
     say: Equal time-outs end together, however long they are. Random ones usually give one server a head start.
   - variant: random
-    draws: [roles, terms]
-    to: 400ms
-    say: Now each waits between 150 and 300 ms. The first one asks while the others still have their votes.
+    to: 170ms
+    say: Now each waits between 150 and 300 ms, so the rings differ.
+  - to: 400ms
+    term: Heartbeat
+    say: n1 asks first, while n3 still has its vote, and wins. Its ring now times a regular message, the heartbeat, which restarts the followers' time-outs.
   - term: The FLP theorem
     say: If a server may crash and messages may take any time, no algorithm without randomness can guarantee that consensus ends. Randomness makes an endless tie improbable.

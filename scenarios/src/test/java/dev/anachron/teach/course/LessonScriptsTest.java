@@ -1,0 +1,125 @@
+package dev.anachron.teach.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.history.Operation;
+import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Source;
+import dev.anachron.load.course.LessonScript;
+import dev.anachron.load.course.LessonScript.Step;
+import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.trace.TraceEvent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The words of the lessons, and the statements that neither a picture nor an expectation proves. */
+class LessonScriptsTest {
+    private static final Map<String, LessonScript> LESSONS = new LinkedHashMap<>();
+
+    @BeforeAll
+    static void read() throws Exception {
+        for (var lesson : Courses.shipped(new Library().names()).lessons()) {
+            LESSONS.put(
+                    lesson.scenario(), LessonScript.read(Objects.requireNonNull(lesson.steps())));
+        }
+    }
+
+    @Test
+    void noTermAppearsBeforeItsLesson() {
+        StringBuilder earlier = new StringBuilder();
+        for (LessonScript lesson : LESSONS.values()) {
+            lesson.steps().stream()
+                    .map(Step::term)
+                    .filter(term -> !term.isEmpty())
+                    .map(term -> term.replaceAll("^The | consistency$", "")
+                            .replace("bility", "b(le|ility)"))
+                    .forEach(term ->
+                            assertThat(earlier).doesNotContainPattern("(?i)\\b" + term + "s?\\b"));
+            lesson.steps()
+                    .forEach(step -> earlier.append(List.of(
+                            step.term(), step.ask(), step.choices(), step.say(), step.ladder())));
+        }
+        assertThat(earlier).doesNotContain("Paxos", "disk");
+    }
+
+    @Test
+    void noConstantAnswerScoresSixtyPercent() {
+        List<Step> asked = LESSONS.values().stream()
+                .flatMap(one -> one.steps().stream())
+                .filter(step -> !step.ask().isEmpty())
+                .toList();
+        List<Step> yesOrNo =
+                asked.stream().filter(step -> step.choices().contains("Yes")).toList();
+        for (List<Step> steps : List.of(asked, yesOrNo)) {
+            for (int place : List.of(0, 1, 2)) {
+                assertThat(100
+                                * steps.stream()
+                                        .filter(step -> step.choices().indexOf(step.answer())
+                                                == Math.min(
+                                                        place, step.choices().size() - 1))
+                                        .count())
+                        .isLessThan(60L * steps.size());
+            }
+        }
+    }
+
+    private static Run run(LessonScript lesson) {
+        return Simulation.run(
+                lesson.scenario().variants().get(0).setup(), lesson.scenario().seed());
+    }
+
+    @Test
+    void thePointsAreALinearization() {
+        LessonScript lesson = Objects.requireNonNull(LESSONS.get("one-then-zero"));
+        Map<Long, String> order = new TreeMap<>();
+        for (Operation one : run(lesson).history().operations()) {
+            long point = lesson.steps().get(1).pointsNanos().get(one.id());
+            assertThat(point).isBetween(one.invokedNanos(), one.returnedNanos());
+            order.put(point, one.isRead() ? one.value().text() : one.command().text());
+        }
+        assertThat(order.values()).containsExactly("write x=1", "1", "write x=2", "2");
+    }
+
+    @Test
+    void theLeaderGoesBackUntilTheLogsMatch() {
+        List<String> named = new ArrayList<>();
+        for (TraceEvent event : run(Objects.requireNonNull(LESSONS.get("raft-log-figure")))
+                .trace()
+                .events()) {
+            if (event instanceof TraceEvent.Delivered got
+                    && got.to().name().equals("n1")
+                    && got.atNanos() > 3_000_000_000L
+                    && got.message().text().startsWith("AppendEntries")) {
+                named.add(got.message().text().replaceAll(".*?(\\d@\\d).*", "$1") + " at "
+                        + got.atNanos() / 1_000_000);
+            }
+        }
+        assertThat(named).startsWith("4@2 at 3031", "3@2 at 3051", "0@0 at 3071", "5@3 at 3231");
+    }
+
+    @Test
+    void theStepsOfTheGuideNameTheFileOfTheirScenario(@TempDir Path folder) throws Exception {
+        String[] blocks =
+                Files.readString(Path.of("../docs/guide/lesson.md")).split("```(yaml)?", -1);
+        Source steps = SourceFiles.read(
+                Files.writeString(folder.resolve("steps.yaml"), blocks[3]).toString(), "steps");
+        assertThatThrownBy(() -> LessonScript.read(steps))
+                .isInstanceOf(InvalidScenarioException.class)
+                .hasMessageContaining("failover.yaml");
+        Files.writeString(folder.resolve("failover.yaml"), blocks[1]);
+        assertThat(LessonScript.read(steps).scenario().name()).isEqualTo("failover");
+    }
+}
