@@ -117,7 +117,6 @@ class ClusterViewTest {
             assertThat(left)
                     .isIn(List.of(true, true, false, false), List.of(false, false, true, true));
 
-
             Locator message = opened.in(1, ".cluster [data-message]").first();
             message.focus();
             opened.press("Enter");

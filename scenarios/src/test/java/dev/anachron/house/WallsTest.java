@@ -11,6 +11,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -36,7 +37,10 @@ import dev.anachron.spi.Routed;
 import dev.anachron.spi.SessionMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,13 +93,9 @@ class WallsTest {
     void aFloorSeesOnlyWhatIsBelow(String floor, @Nullable String seen) {
         List<String> allowed = new ArrayList<>(GROUND);
         allowed.addAll(List.of(packages(floor + (seen == null ? "" : " " + seen))));
-        classes()
-                .that()
-                .resideInAPackage("dev.anachron." + floor + "..")
-                .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(allowed.toArray(String[]::new))
-                .check(HOUSE);
+        assertNoDependency(
+                resideInAPackage("dev.anachron." + floor + ".."),
+                not(resideInAnyPackage(allowed.toArray(String[]::new))));
     }
 
     @ParameterizedTest(name = "{0} sees only: {1}")
@@ -126,13 +126,10 @@ class WallsTest {
     })
     void aFloorOfReportsOrScenariosSeesOnlyWhatIsBelow(String floor, String seen) {
         String[] module = List.of(REPORTS).contains(packages(floor)[0]) ? REPORTS : SCENARIOS;
-        noClasses()
-                .that()
-                .resideInAnyPackage(packages(floor))
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(module)
-                        .and(not(resideInAnyPackage(packages(floor + " " + seen)))))
-                .check(HOUSE);
+        assertNoDependency(
+                resideInAnyPackage(packages(floor)),
+                resideInAnyPackage(module)
+                        .and(not(resideInAnyPackage(packages(floor + " " + seen)))));
     }
 
     @Test
@@ -150,22 +147,17 @@ class WallsTest {
         for (String part :
                 List.of("loop", "recording", "process", "transport", "cluster", "faults")) {
             allowed = (allowed + " engine." + part).strip();
-            noClasses()
-                    .that()
-                    .resideInAnyPackage(packages("engine." + part))
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(packages("engine"))
+            assertNoDependency(
+                    resideInAnyPackage(packages("engine." + part)),
+                    resideInAnyPackage(packages("engine"))
                             .and(not(resideInAnyPackage(packages(allowed))))
                             .and(not(nameMatching(
-                                    ".*engine\\.(Run|Observer|SimulationException)\\b.*"))))
-                    .check(HOUSE);
+                                    ".*engine\\.(Run|Observer|SimulationException)\\b.*"))));
         }
-        noClasses()
-                .that(belongToAnyOf(Run.class, Observer.class, SimulationException.class)
-                        .or(not(resideInAnyPackage(packages("engine")))))
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(packages(allowed)))
-                .check(HOUSE);
+        assertNoDependency(
+                belongToAnyOf(Run.class, Observer.class, SimulationException.class)
+                        .or(not(resideInAnyPackage(packages("engine")))),
+                resideInAnyPackage(packages(allowed)));
     }
 
     @Test
@@ -210,37 +202,28 @@ class WallsTest {
 
     @Test
     void simCoreSeesNothingAboveIt() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(SIM_CORE)
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(REPORTS).or(resideInAnyPackage(SCENARIOS)))
-                .check(HOUSE);
+        assertNoDependency(
+                resideInAnyPackage(SIM_CORE),
+                resideInAnyPackage(REPORTS).or(resideInAnyPackage(SCENARIOS)));
     }
 
     @Test
     void reportsSeeNoScenariosAndNoProtocolAndRunNothing() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(REPORTS)
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(SCENARIOS)
+        assertNoDependency(
+                resideInAnyPackage(REPORTS),
+                resideInAnyPackage(SCENARIOS)
                         .or(resideInAPackage("dev.anachron.protocol.."))
                         .or(simpleName("Simulation"))
-                        .or(simpleName("SecondLook")))
-                .check(HOUSE);
+                        .or(simpleName("SecondLook")));
     }
 
     /** Neither a user of the library nor the engine for browsers has commonmark-java. */
     @Test
     void onlyTwoCommandsReachTheManual() {
-        noClasses()
-                .that(not(nameMatching(
-                        ".*\\.(teach\\.manual\\..*|cli\\.teach\\.SiteCommand|cli\\.ManualFiles)")))
-                .should()
-                .dependOnClassesThat(
-                        resideInAnyPackage("org.commonmark..", "dev.anachron.teach.manual"))
-                .check(HOUSE);
+        assertNoDependency(
+                not(nameMatching(
+                        ".*\\.(teach\\.manual\\..*|cli\\.teach\\.SiteCommand|cli\\.ManualFiles)")),
+                resideInAnyPackage("org.commonmark..", "dev.anachron.teach.manual"));
     }
 
     /** Before a type joins these, {@code store/Tokens} or {@code ClientMessages} must keep it. */
@@ -276,22 +259,14 @@ class WallsTest {
 
     @Test
     void writingAResultRunsNothing() {
-        noClasses()
-                .that(simpleName("ResultWriter"))
-                .should()
-                .dependOnClassesThat(simpleName("Runs")
-                        .or(simpleName("Simulation"))
-                        .or(simpleName("SecondLook")))
-                .check(HOUSE);
+        assertNoDependency(
+                simpleName("ResultWriter"),
+                simpleName("Runs").or(simpleName("Simulation")).or(simpleName("SecondLook")));
     }
 
     @Test
     void jacksonWritesOnlyTheDataOfPages() {
-        noClasses()
-                .that(not(nameMatching(".*\\.ReportJson(\\$.*)?")))
-                .should()
-                .dependOnClassesThat(simpleName("JsonMapper"))
-                .check(HOUSE);
+        assertNoDependency(not(nameMatching(".*\\.ReportJson(\\$.*)?")), simpleName("JsonMapper"));
         noClasses()
                 .that(not(simpleName("ReportCommand")
                         .or(simpleName("SideBySide"))
@@ -300,22 +275,26 @@ class WallsTest {
                 .accessClassesThat(simpleName("ReportJson"))
                 .because("the mapper fails beside a project's own Jackson 2")
                 .check(HOUSE);
-        noClasses()
-                .that(not(simpleName("PageDataWriter")))
-                .should()
-                .dependOnClassesThat(simpleName("JsonGenerator"))
-                .check(HOUSE);
+        assertNoDependency(not(simpleName("PageDataWriter")), simpleName("JsonGenerator"));
     }
 
     @Test
     void onlyTheCommandLineNeedsPicocli() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("dev.anachron.cli..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("picocli..")
-                .check(HOUSE);
+        assertNoDependency(
+                not(resideInAPackage("dev.anachron.cli..")), resideInAPackage("picocli.."));
+    }
+
+    /** Asks once for each class. ArchUnit's own rules would write a message for every allowed dependency, too. */
+    private static void assertNoDependency(
+            Predicate<? super JavaClass> from, Predicate<? super JavaClass> to) {
+        List<JavaClass> origins = HOUSE.stream().filter(from).toList();
+        Map<JavaClass, Boolean> forbidden = new HashMap<>();
+        assertThat(origins).isNotEmpty();
+        assertThat(origins.stream()
+                        .flatMap(one -> one.getDirectDependenciesFromSelf().stream())
+                        .filter(one -> forbidden.computeIfAbsent(one.getTargetClass(), to::test))
+                        .map(Dependency::getDescription))
+                .isEmpty();
     }
 
     private static String[] packages(String names) {

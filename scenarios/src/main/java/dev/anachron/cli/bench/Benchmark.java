@@ -6,7 +6,6 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;

@@ -33,9 +33,10 @@ public final class SweepTiming {
     public static final String SCENARIO = "dethroned-leader";
 
     /** Both clients work from the start, so that figures of different versions compare. */
-static final Overrides FULL_LOAD = new Overrides(List.of("clients.c2.from=0s"), null, List.of());
+    static final Overrides FULL_LOAD =
+            new Overrides(List.of("clients.c2.from=0s"), null, List.of());
 
-private static final RunLimits LIMITS = new RunLimits(Long.MAX_VALUE, 60_000_000_000L);
+    private static final RunLimits LIMITS = new RunLimits(Long.MAX_VALUE, 60_000_000_000L);
     private static final double NANOS = 1e9;
     /**
      * The warm-up takes this many times as long as one measurement, since Java compiles during the

@@ -275,11 +275,18 @@ final class ChangePaths {
                     ? message.from()
                     : null;
             var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
-boolean hint = from != null && hints.contains(from);
-boolean source = from == null ? noted.cause() == TraceEvent.NO_INPUT : hint || facts.stream().noneMatch(one -> one.node().equals(from) && one.cause() != TraceEvent.NO_INPUT);
-if (older != null && source && noted.atNanos() <= story.trace().events().endNanos()) {
-story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
-}
+            boolean hint = from != null && hints.contains(from);
+            boolean source = from == null
+                    ? noted.cause() == TraceEvent.NO_INPUT
+                    : hint
+                            || facts.stream()
+                                    .noneMatch(one -> one.node().equals(from)
+                                            && one.cause() != TraceEvent.NO_INPUT);
+            if (older != null
+                    && source
+                    && noted.atNanos() <= story.trace().events().endNanos()) {
+                story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
+            }
         });
     }
 
