@@ -18,6 +18,11 @@ final class ScriptLinker {
             Pattern.compile("import (?:\\{ \\w+(?:, \\w+)* } from )?'\\./([\\w-]+\\.js)';");
     private static final Pattern EXPORT = Pattern.compile("export (?:function|class|const) (\\w+)");
 
+    /** A line without texts or patterns, in which spaces beside punctuation only make pages larger. */
+    private static final Pattern PLAIN = Pattern.compile("[^'\"`/]*[;{]");
+
+    private static final Pattern SPACED = Pattern.compile("(?<=[=,{)&|:>]) | (?=[{}(&|]|==|=>)");
+
     private final UnaryOperator<String> sources;
     private final Set<String> modules = new HashSet<>();
     private final Set<String> names = new LinkedHashSet<>();
@@ -54,7 +59,9 @@ final class ScriptLinker {
                 exported.add(named(EXPORT, line, module));
                 body.append(line.substring("export ".length())).append('\n');
             } else {
-                body.append(line).append('\n');
+                boolean plain = PLAIN.matcher(line).matches();
+                body.append(plain ? SPACED.matcher(line).replaceAll("") : line)
+                        .append('\n');
             }
         }
         for (String name : exported) {

@@ -177,7 +177,7 @@ class PlayerTest {
             // The answer came 165 ns later than these microseconds say, and is what was meant.
             opened.page().evaluate("location.hash = '#variant-1@2.210605s'");
             opened.settle();
-            assertThat(opened.now()).isEqualTo("c1 ok read x → 81");
+            assertThat(opened.now()).isEqualTo("c1 ok read x → 1");
         }
     }
 

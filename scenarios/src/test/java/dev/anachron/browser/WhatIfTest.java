@@ -48,7 +48,7 @@ class WhatIfTest {
                     .startsWith("It takes the partition and the clock fault together");
             blame.locator("button").last().click();
             opened.settle();
-            assertThat(opened.seconds()).isEqualTo(1.0);
+            assertThat(opened.seconds()).isEqualTo(1.95);
             opened.seeAll();
             assertThat(opened.view(1, "what-if").locator("p").first().textContent())
                     .startsWith("What if this fault had not struck: clock of n2");

@@ -34,7 +34,7 @@ class LatencyCasesTest {
             worse-looks-better                                              | 1 | over 1 s for the p99: 194 of 539 reads got no answer & but it is at least 5 & the p99 of reads was over 1 s & counts only answered requests
             worse-looks-better --set expect={latency.read.sent.p99:_'<9s'}  | 1 | 1 of 2 expectations met
             p99-of-survivors                                                | 0 | over 20 ms for the p99: 219 of 1,611 reads timed out
-            frozen-half                                                     | 0 | took 5 s & with 477 skipped reads the p99 is 4.92 s
+            frozen-half                                                     | 0 | needed 5 s in a pause of n1 & with 477 skipped reads the p99 is 4.92 s
             frozen-half --set expect={latency.read.offered.p99:_'4.9s±2%'}  | 0 | 1 of 1 expectations met
             frozen-half --set clients.c.waits=false                         | 0 | 478 of 964 reads got no answer
             open-load --variant one-client --details                        | 0 | c1 could not keep its rate & 8,010 offered, 3,574 skipped

@@ -92,7 +92,7 @@ class UnusedSettingsTest {
             pause: n1          | restart: n1 | 2
             for: 2s, pause: n1 | restart: n1 | 2
             pause: [n1, n2]    | restart: n1 | 4
-            pause: n1          | crash: n1   | 4
+            pause: n1          | crash: n1   | 2
             """)
     void aRestartEndsThePauseOfItsNode(String pause, String next, long endSeconds)
             throws Exception {

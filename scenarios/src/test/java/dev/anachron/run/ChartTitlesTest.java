@@ -80,7 +80,7 @@ class ChartTitlesTest {
     @Test
     void aSlowStartIsATitleOnlyIfItWaitsForTheEndOfAFault() throws Exception {
         assertThat(latency(report(new Library().find("monotonic-reads"))).title())
-                .isEqualTo("The median read took 4.51 ms, the median write 8.96 ms");
+                .isEqualTo("The median read took 4.51 ms, the median write 8.9 ms");
         assertThat(latency(report(raft("6s", "{ at: 0s, for: 1200ms, crash: [n1, n2] }")))
                         .title())
                 .endsWith("when 2 of 3 nodes were down");

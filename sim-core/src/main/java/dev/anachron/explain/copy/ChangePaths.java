@@ -276,14 +276,11 @@ final class ChangePaths {
                     : null;
             var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
             boolean hint = from != null && hints.contains(from);
-            boolean source = from == null
-                    ? noted.cause() == TraceEvent.NO_INPUT
-                    : hint
-                            || facts.stream()
-                                    .noneMatch(one -> one.node().equals(from)
-                                            && one.cause() != TraceEvent.NO_INPUT);
+            var received = facts.stream().filter(one -> one.cause() != TraceEvent.NO_INPUT);
+            boolean first = hint || received.noneMatch(one -> one.node().equals(from));
+            boolean known = from == null ? noted.cause() == TraceEvent.NO_INPUT : first;
             if (older != null
-                    && source
+                    && known
                     && noted.atNanos() <= story.trace().events().endNanos()) {
                 story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
             }
