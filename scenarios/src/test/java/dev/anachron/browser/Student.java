@@ -14,7 +14,10 @@ final class Student {
     static final String ALL_IN_SIGHT = """
     Array.from(document.querySelectorAll('.walkthrough :is(.fitted:not([hidden]) .party, .choices button, .controls button)')).every(one => {
       const box = one.getBoundingClientRect();
-      return [box.top + 3, box.bottom - 3].every(y => document.elementsFromPoint(box.left + box.width / 2, y).includes(one));
+      // WebKit reports boxes without the CSS zoom.
+      const figure = one.closest('.cluster');
+      const scale = figure ? figure.style.zoom * figure.offsetWidth / figure.getBoundingClientRect().width : 1;
+      return [box.top + 3, box.bottom - 3].every(y => document.elementsFromPoint(scale * (box.left + box.width / 2), scale * y).includes(one));
     })""";
 
     private static final String SEEN = """

@@ -206,10 +206,6 @@ public final class SiteCommand extends Subcommand {
                 }
             }
         }
-        if (syllabus == null && scenarios.isEmpty()) {
-            // Released courses had this page, and lecturers link to it.
-            experiments.putIfAbsent("load-knee", Experiment.of(new Library().find("load-knee")));
-        }
         return scripts;
     }
 
