@@ -37,7 +37,7 @@ steps:
   - ask: Do both sales commit at the first attempt?
     answer: No
     to: 528ms
-    say: ann's commits first. bob's would overwrite her change, so it aborts, and he is still waiting.
+    say: ann's commits first. bob's would overwrite her change, so it aborts, and must start again.
   - to: 1300ms
     term: Serializable
     say: bob tries again, and the number is right. The stricter level "serializable" always gives the result of running transactions one after the other.

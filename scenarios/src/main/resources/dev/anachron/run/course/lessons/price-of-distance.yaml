@@ -35,6 +35,6 @@ steps:
     answer: Strong ones
     experiment: price-of-distance
     curves: [strong, bounded, eventual]
-    say: The curves show the mean latency of many similar runs, as the delay between the regions grows. Each line of the grid is ten times the one below. Bounded reads stay quick until the distance makes n3 too stale for their limit.
+    say: In these runs the leader also asks a majority, so strong reads cross twice as often. Each line of the grid is ten times the one below. Bounded reads stay quick until the distance makes n3 too stale for their limit.
   - term: PACELC
     say: During a partition (P), choose availability (A) or consistency (C). Else (E), choose low latency (L) or consistency (C). You pay the second price every day.
