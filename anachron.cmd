@@ -16,7 +16,7 @@ if errorlevel 1 exit /b 70
 
 rem This also removes an engine of older code, since a page must compute what the command line does.
 set "STALE="
-for /f "delims=" %%S in ('powershell -NoProfile -Command "Set-Location -LiteralPath $env:HOME_DIR; function Newest($list) { $paths = Get-Item -ErrorAction Ignore -LiteralPath (Get-Content -LiteralPath ('scenarios\src\build\' + $list + '-paths.txt')); @($paths) + @($paths | Where-Object PSIsContainer | Get-ChildItem -Recurse) | Where-Object { $_.FullName.Substring($env:HOME_DIR.Length) -notmatch '\Adocs.*\W(out|target|__pycache__)([\\/]|\z)' } | ForEach-Object LastWriteTimeUtc | Sort-Object | Select-Object -Last 1 }; $code = Newest code; Get-ChildItem -ErrorAction Ignore -LiteralPath scenarios\target -Filter engine.*.lzma | Where-Object LastWriteTimeUtc -lt $code | Remove-Item; $j = Get-Item -ErrorAction Ignore -LiteralPath $env:JAR; if (-not $j) { 'first use, about a minute' } elseif ($code -gt $j.LastWriteTimeUtc -or (Newest manual) -gt $j.LastWriteTimeUtc) { 'sources changed' }"') do set "STALE=%%S"
+for /f "delims=" %%S in ('powershell -NoProfile -Command "Set-Location -LiteralPath $env:HOME_DIR; function Newest($list) { $paths = Get-Item -ErrorAction Ignore -LiteralPath (Get-Content -LiteralPath ('scenarios\src\build\' + $list + '-paths.txt')); @($paths) + @($paths | Where-Object PSIsContainer | Get-ChildItem -Recurse) | Where-Object { $_.FullName.Substring($env:HOME_DIR.Length) -notmatch '\Adocs.*\W(out|target|__pycache__)([\\/]|\z)' } | ForEach-Object LastWriteTimeUtc | Sort-Object | Select-Object -Last 1 }; $code = Newest code; Get-ChildItem -ErrorAction Ignore -LiteralPath scenarios\target -Filter engine.*.lzma | Where-Object LastWriteTimeUtc -lt $code | Remove-Item; $j = Get-Item -ErrorAction Ignore -LiteralPath $env:JAR; if (-not $j) { 'first use' } elseif ($code -gt $j.LastWriteTimeUtc -or (Newest manual) -gt $j.LastWriteTimeUtc) { 'sources changed' }"') do set "STALE=%%S"
 if not defined STALE goto start
 
 where mvn >nul 2>nul
@@ -83,7 +83,7 @@ if "%~1"=="--lesson" set "LESSON=--lesson"
 shift
 if not "%~1"=="" goto argument
 type nul >"%TRIED%"
-echo anachron: the result is there. Building the engine with which the page runs scenarios itself (once, about a minute; Ctrl+C leaves the page as it is)... 1>&2
+echo anachron: the result is there. Building the engine with which the page runs scenarios itself (once, for some minutes; Ctrl+C leaves the page as it is)... 1>&2
 set "LOG=%HOME_DIR%target\launcher-engine.log"
 pushd "%HOME_DIR%"
 set "JAVA_HOME=%JAVA_DIR%"

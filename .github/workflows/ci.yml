@@ -32,7 +32,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
-      - run: .ci/run ${{ inputs.extent }}
+      # Firefox refuses to run as root in another user's home, which GitHub sets.
+      - run: HOME=/root .ci/run ${{ inputs.extent }}
 
   first-command:
     strategy:

@@ -60,8 +60,7 @@ final class ScriptLinker {
                 body.append(line.substring("export ".length())).append('\n');
             } else {
                 boolean plain = PLAIN.matcher(line).matches();
-                body.append(plain ? SPACED.matcher(line).replaceAll("") : line)
-                        .append('\n');
+                body.append(plain ? SPACED.matcher(line).replaceAll("") : line).append('\n');
             }
         }
         for (String name : exported) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Computes a hash of everything that objects contain, at any depth. Objects that will behave alike
  * have equal hashes.
  *
- * <p>It reads fields by reflection, which no other code here does. A protocol could describe its
+ * <p>It reads fields by reflection. A protocol could describe its
  * state itself. But if it forgot a part, two different states would count as one, and the search
  * would miss errors without a sign of it. Parts that a node cannot change are left out: its
  * settings, its clock and its random numbers. So are transient fields, whose contents follow from

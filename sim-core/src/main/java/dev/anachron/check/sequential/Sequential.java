@@ -104,7 +104,7 @@ public final class Sequential extends OrderChecker {
     public static Verdict ofLinearizable(Dossier run) {
         Dependencies on = Dependencies.of(run);
         if (Clocks.tooLarge(on)) {
-            return Verdict.unknown(""); // the court concludes it from the other verdict
+            return Verdict.unknown(""); // it follows from the other verdict
         }
         Order order = Order.causal(on);
         int[] sorted = order.sorted();
