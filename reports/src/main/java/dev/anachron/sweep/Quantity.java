@@ -72,7 +72,7 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
                 : latency()
                         .map(one ->
                                 one.statistic() + (one.reads() ? " read" : " write") + " latency")
-                        .orElseGet(() -> KeyWords.ofMeasure(whole));
+                        .orElseGet(() -> DefaultLabels.ofMeasure(whole));
     }
 
     public String unit() {

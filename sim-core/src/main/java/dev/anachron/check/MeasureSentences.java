@@ -21,7 +21,7 @@ public final class MeasureSentences {
                 + SelectedMeasure.suffix(measure);
     }
 
-    /** The same for a run that is not kept, given the value in words. */
+    /** A clause on a measure whose value is already in words, for a run that is not kept. */
     public static String withAmount(String measure, double value, String amount) {
         String whole = SelectedMeasure.wholeOf(measure);
         return OperationLatency.named(measure)

@@ -88,7 +88,7 @@ public record Aftermath(
                 idleFaults);
     }
 
-    /** The same, with facts that can be compared with these events. */
+    /** A copy whose facts have the form in which these events are stored, so that they can be compared. */
     Aftermath asKeptIn(Events events) {
         return new Aftermath(
                 onDisks.stream()

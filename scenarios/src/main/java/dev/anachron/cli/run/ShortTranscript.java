@@ -17,10 +17,8 @@ import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Prints the story of the main variant, all surprises, a row for each variant, and the answer. */
 final class ShortTranscript {
@@ -30,8 +28,8 @@ final class ShortTranscript {
     private final Layout layout;
     private final Transcript parts;
 
-    /** The topics whose advice is the same for all variants, and has been printed. */
-    private final Set<String> told = new HashSet<>();
+    /** The advice on skipped requests is the same for all variants, so it is printed once. */
+    private boolean skipsPrinted;
 
     ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
@@ -94,8 +92,9 @@ final class ShortTranscript {
         Optional<Story> story = main && met ? summary.story(judged) : Optional.empty();
         boolean steps = main && met && story.isEmpty() && !Steps.of(judged).isEmpty();
         List<Transcript.Field> remarks = parts.remarks(judged).stream()
-                .filter(one -> !one.name().equals(LoadNotices.SKIPPED) || told.add(one.name()))
+                .filter(one -> !(skipsPrinted && one.name().equals(LoadNotices.SKIPPED)))
                 .toList();
+        skipsPrinted |= remarks.stream().anyMatch(one -> one.name().equals(LoadNotices.SKIPPED));
         if (met && story.isEmpty() && !steps && remarks.isEmpty()) {
             return;
         }

@@ -46,7 +46,7 @@ public final class StoryCauses {
         return of(judged, judged.explained());
     }
 
-    /** The same, also for the number that the scenario is about. */
+    /** Adds runs without some faults for each story, including that of the number that the scenario is about. */
     public static Judged of(Judged judged, Scenario scenario) {
         return of(
                 judged,

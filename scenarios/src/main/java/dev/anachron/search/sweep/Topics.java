@@ -6,9 +6,9 @@ import dev.anachron.load.Source;
 import dev.anachron.load.experiment.Amount;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.Malformed;
+import dev.anachron.sweep.DefaultLabels;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.KeyWords;
 import dev.anachron.sweep.Topic;
 
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ final class Topics {
     /** A value such as {@code 150ms..300ms} counts as its lower end. */
     private static Factor factor(int index, Map<String, String> labels, List<String> sets) {
         String path = Grid.path(sets.get(0));
-        String words = labels.getOrDefault(path, KeyWords.ofPath(path));
+        String words = labels.getOrDefault(path, DefaultLabels.ofPath(path));
         Factor names = new Factor(index, path, words, "", Map.of());
         Map<String, Double> numbers = new LinkedHashMap<>();
         SortedSet<String> units = new TreeSet<>();

@@ -31,7 +31,7 @@ public final class SimProcess {
     /** The further connections of an open client, which pause with it and share its clock. */
     final List<SimProcess> connections = new ArrayList<>();
 
-    /** The effects of handlers that wait for the processor or the disk. It is open while more handlers may join its flush. */
+    /** The effects of handlers that wait for the processor or the disk. The group is open while more handlers may join its flush. */
     final CommitGroup pending = new CommitGroup();
 
     /** Null if the processor waits for each flush. */

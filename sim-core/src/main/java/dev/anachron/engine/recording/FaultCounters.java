@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Counts the effects of faults, such as {@code messagesDropped}. Faults are known by their numbers. */
 public final class FaultCounters implements Disk.Toll {
-    /** Stands for no fault. */
+    /** The number that is used when no fault is the cause. */
     public static final int NOBODY = Disk.NOBODY;
 
     private final List<SortedMap<String, Long>> byFault = new ArrayList<>();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Noun phrases for the paths and measures that have no label. The first pattern that matches a key decides. */
-public final class KeyWords {
+public final class DefaultLabels {
     private static final List<Map.Entry<String, String>> PATHS = List.of(
             Map.entry("cluster nodes", "number of nodes"),
             Map.entry("cluster disk write", "time of a disk write"),
@@ -46,7 +46,7 @@ public final class KeyWords {
             Map.entry("(.+) p50", "median $1"),
             Map.entry("(.+) (p[0-9]+)", "$2 of $1"));
 
-    private KeyWords() {}
+    private DefaultLabels() {}
 
     public static String ofPath(String path) {
         return words(path, PATHS);
