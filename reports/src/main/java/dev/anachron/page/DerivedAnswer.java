@@ -291,7 +291,9 @@ final class DerivedAnswer {
                         setup.clients().stream()
                                 .map(client -> client.settings().id().name()),
                         main.run().history().operations().stream()
-                                .map(one -> one.command().key() + "="))
+                                .map(one -> one.command().key())
+                                .filter(clause::startsWith)
+                                .map(key -> key + "="))
                 .flatMap(names -> names)
                 .anyMatch(name -> clause.startsWith(name)
                         && clause.length() > name.length()

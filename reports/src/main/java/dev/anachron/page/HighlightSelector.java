@@ -4,15 +4,14 @@ import dev.anachron.history.Operation;
 import dev.anachron.player.Film.Again;
 import dev.anachron.player.Film.Moment;
 import dev.anachron.player.Film.Sentence;
-import dev.anachron.player.Film.Window;
 import dev.anachron.player.FilmRecorder;
 import dev.anachron.player.Highlights;
+import dev.anachron.player.RecordingWindows;
 import dev.anachron.report.Judged;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the moments and operations that a film of a run should emphasise. */
@@ -22,11 +21,8 @@ public final class HighlightSelector {
     /**
      * Whether the page will include the events of this moment, given the number of its variants.
      */
-    public static LongPredicate shown(Judged judged, int variants) {
-        List<Window> windows =
-                FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
-        return atNanos -> windows.stream()
-                .anyMatch(one -> one.fromNanos() <= atNanos && atNanos <= one.toNanos());
+    public static RecordingWindows shown(Judged judged, int variants) {
+        return FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
     }
 
     /** For a film that is watched before its run is judged: it marks only old values, which the past decides. */

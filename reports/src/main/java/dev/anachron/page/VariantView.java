@@ -255,8 +255,14 @@ public record VariantView(
         Why why = Steps.captioned(judged)
                 ? Captions.among(told, judged)
                 : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
-        Recording recording =
-                FilmRecorder.record(judged, HighlightSelector.cues(judged, focus, why, scene));
+        FilmRecorder recorder =
+                new FilmRecorder(judged, HighlightSelector.cues(judged, focus, why, scene));
+        Both<Recording, List<Picture>> recordingAndCharts =
+                new Both<>(recorder::record, () -> ChartPictures.of(judged, scene.saved()));
+        Recording recording = recordingAndCharts.first();
+        Both<String, Timeline> filmAndTimeline = new Both<>(
+                () -> films.apply(recording.film()),
+                () -> timeline(judged, focus, reference == null ? null : reference.span()));
 
         return new VariantView(
                 VariantRow.of(judged, scene.anchor(), promise, mark, scene.distinction()),
@@ -264,15 +270,15 @@ public record VariantView(
                 why,
                 blame(judged),
                 judged.odds().turns().stream().map(VariantView::turn).toList(),
-                timeline(judged, focus, reference == null ? null : reference.span()),
-                ChartPictures.of(judged, scene.saved()),
+                filmAndTimeline.second(),
+                recordingAndCharts.second(),
                 focus == null ? List.of() : Excerpt.of(judged.run().trace(), focus),
                 FaultView.of(judged.run()),
                 judged.variant().drawn(),
                 VerdictView.of(judged, verdict -> Badge.of(verdict.status())),
                 judged.measures().stream().map(MeasureView::of).toList(),
                 judged.run().trace().hash(),
-                films.apply(recording.film()),
+                filmAndTimeline.first(),
                 FirstPicture.of(judged, recording, focus, told, subject, mark),
                 Lesson.of(
                         judged,

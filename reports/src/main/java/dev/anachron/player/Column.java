@@ -4,12 +4,16 @@ import java.util.Arrays;
 
 /** A column of numbers that can grow. */
 final class Column {
-    private long[] numbers = new long[64];
+    private static final long[] EMPTY = {};
+
+    /** Every entry of a log has columns, and most of them stay empty. */
+    private long[] numbers = EMPTY;
+
     private int size;
 
     void add(long number) {
         if (size == numbers.length) {
-            numbers = Arrays.copyOf(numbers, 2 * size);
+            numbers = Arrays.copyOf(numbers, 2 * size + 2);
         }
         numbers[size++] = number;
     }

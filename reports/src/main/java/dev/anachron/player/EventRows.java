@@ -43,6 +43,9 @@ final class EventRows {
             while (next < windows.size() && number >= end(windows.get(next))) {
                 next++;
             }
+            if (next == windows.size() && !messages.hasRowUnderWay()) {
+                break;
+            }
             boolean kept = next < windows.size() && number >= windows.get(next).firstEvent();
             int row = messages.row(event, kept);
             if (kept) {

@@ -15,6 +15,7 @@ import dev.anachron.player.Film.Tenure;
 import dev.anachron.player.Film.Window;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Trace;
 
@@ -47,24 +48,32 @@ public final class FilmRecorder {
 
     private final Judged judged;
     private final Highlights cues;
+    private final ClusterTimeline timeline;
+    private final List<Moment> moments;
     private final WordTable words = new WordTable();
     private final List<Party> parties = new ArrayList<>();
     private final Map<NodeId, Integer> places = new LinkedHashMap<>();
 
-    private FilmRecorder(Judged judged, Highlights cues) {
+    /** Takes all that it needs from the dossier, which only one thread may use. */
+    public FilmRecorder(Judged judged, Highlights cues) {
+        this.timeline = judged.dossier().timeline();
+        this.moments = moments(judged, cues.violations());
         this.judged = judged;
         this.cues = cues;
     }
 
     /** The film of a run. */
     public static Recording record(Judged judged, Highlights cues) {
-        FilmRecorder camera = new FilmRecorder(judged, cues);
-        return new Recording(camera.film(), judged.run().history(), camera.words);
+        return new FilmRecorder(judged, cues).record();
+    }
+
+    public Recording record() {
+        return new Recording(film(), judged.run().history(), words);
     }
 
     /** The windows that the film will have, for code that watches the nodes in the meantime. */
-    public static List<Window> windows(Judged judged, List<Moment> violations, long events) {
-        return windows(judged.run(), moments(judged, violations), events);
+    public static RecordingWindows windows(Judged judged, List<Moment> violations, long events) {
+        return new RecordingWindows(windows(judged.run(), moments(judged, violations), events));
     }
 
     private static List<Window> windows(Run run, List<Moment> moments, long events) {
@@ -74,7 +83,7 @@ public final class FilmRecorder {
     private Film film() {
         Run run = judged.run();
         castParties();
-        List<Moment> moments = moments(judged, cues.violations());
+
         List<Window> windows = windows(run, moments, cues.events());
         EventRows events = new EventRows(
                 words,
@@ -178,8 +187,7 @@ public final class FilmRecorder {
 
     private List<Reign> reigns() {
         Trace trace = judged.run().trace();
-        List<LeaderSpan> spans =
-                LeaderSpan.of(judged.dossier().timeline(), judged.run().simulatedNanos());
+        List<LeaderSpan> spans = LeaderSpan.of(timeline, judged.run().simulatedNanos());
         String era = Roles.era(trace);
         return spans.stream()
                 .map(span -> new Reign(

@@ -71,8 +71,12 @@ final class HoldingRows {
         private boolean up;
 
         void only(long atNanos, Version version, Value value) {
+            takeReports(atNanos);
+            versions.clear();
             versions.put(version, value);
-            keep(atNanos, version::equals);
+            kept = List.of(version);
+            derived = List.of(value);
+            step(atNanos);
         }
 
         void keep(long atNanos, Predicate<Version> present) {

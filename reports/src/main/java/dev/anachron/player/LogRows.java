@@ -14,7 +14,9 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -44,7 +46,7 @@ final class LogRows implements ClusterTimeline.Observer {
         /** The current entries by position. */
         final SortedMap<Long, Version> entries = new TreeMap<>();
 
-        final SortedMap<Long, Track> slots = new TreeMap<>();
+        final Map<Long, Track> slots = new HashMap<>();
         final Track commit = new Track(shots, words, 1);
         final Track applied = new Track(shots, words, 1);
         final Track snapshot = new Track(shots, words, 1);
@@ -163,12 +165,20 @@ final class LogRows implements ClusterTimeline.Observer {
     }
 
     private Own own(NodeId node) {
-        return logs.computeIfAbsent(node, unused -> new Own());
+        Own own = logs.get(node);
+        if (own == null) {
+            own = new Own();
+            logs.put(node, own);
+        }
+        return own;
     }
 
     void end() {
         logs.values().forEach(own -> {
-            own.slots.values().forEach(Track::end);
+            new TreeMap<>(own.slots)
+                    .values()
+                    .forEach(Track::end); // in order, since this numbers their texts
+
             own.commit.end();
             own.applied.end();
             own.snapshot.end();

@@ -44,6 +44,7 @@ final class MessageRows {
 
     private int lastType;
     private int lastText;
+    private int rowsUnderWay;
 
     private record Begun(long sentNanos, int row) {}
 
@@ -52,6 +53,10 @@ final class MessageRows {
     MessageRows(WordTable words, ToIntFunction<NodeId> place) {
         this.words = words;
         this.place = place;
+    }
+
+    boolean hasRowUnderWay() {
+        return rowsUnderWay > 0;
     }
 
     /** The row of the message that an event is about; -1 for none. */
@@ -124,6 +129,7 @@ final class MessageRows {
         arrived.add(NONE);
         ended.add(NONE);
         fate.add(UNDER_WAY);
+        rowsUnderWay++;
         why.add(WordTable.NONE);
         answer.add(answer(envelope.message));
         return sent.size() - 1;
@@ -151,6 +157,7 @@ final class MessageRows {
     private void end(int row, long atNanos, int how) {
         ended.set(row, atNanos - sent.get(row));
         fate.set(row, how);
+        rowsUnderWay--;
     }
 
     Messages rows() {

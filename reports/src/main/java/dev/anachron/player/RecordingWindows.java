@@ -6,11 +6,16 @@ import dev.anachron.player.Film.Window;
 import java.util.List;
 
 /** The windows that a film shows. Every event is compared with them, for which streams are too slow. */
-record RecordingWindows(List<Window> windows) {
+public record RecordingWindows(List<Window> windows) {
     static final Window ALWAYS = new Window(0, SimTime.NEVER, 0, 0);
 
-    boolean contain(long atNanos) {
-        for (Window one : windows) {
+    public long endNanos() {
+        return windows.get(windows.size() - 1).toNanos();
+    }
+
+    public boolean contain(long atNanos) {
+        for (int i = 0; i < windows.size(); i++) {
+            Window one = windows.get(i);
             if (one.fromNanos() <= atNanos && atNanos <= one.toNanos()) {
                 return true;
             }
@@ -23,7 +28,8 @@ record RecordingWindows(List<Window> windows) {
      * visible in it.
      */
     boolean beginBetween(long sinceNanos, long untilNanos) {
-        for (Window one : windows) {
+        for (int i = 0; i < windows.size(); i++) {
+            Window one = windows.get(i);
             if (sinceNanos < one.fromNanos() && one.fromNanos() < untilNanos) {
                 return true;
             }

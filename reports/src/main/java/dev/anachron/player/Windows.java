@@ -58,6 +58,9 @@ final class Windows {
                     && event.atNanos() > moments.get(places.size()).atNanos()) {
                 places.add(place);
             }
+            if (places.size() == moments.size()) {
+                break;
+            }
             place++;
         }
         while (places.size() < moments.size()) {

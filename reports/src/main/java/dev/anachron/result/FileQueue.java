@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ForkJoinTask;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,10 +20,10 @@ final class FileQueue {
         this.folder = folder;
     }
 
-    /** The page comes first. Its data come last, and occupy one processor while another packs the contact sheet. */
+    /** The page and a single trace take longest. The page's data come last, and occupy one processor while another packs the contact sheet. */
     private static int turn(String path) {
         return switch (path) {
-            case ResultFiles.PAGE -> 0;
+            case ResultFiles.PAGE, ResultFiles.TRACE -> 0;
             case ResultFiles.PAGE_DATA -> Integer.MAX_VALUE;
             default -> path.split("/", -1).length;
         };
@@ -37,19 +35,8 @@ final class FileQueue {
                 .forEach(unused -> drain());
     }
 
-    /** Begins on another processor, and returns when these files and the further ones are written. */
-    void writeWhileComposing(Supplier<SortedMap<String, Content>> further) {
-        ForkJoinTask<?> begun = ForkJoinTask.adapt(this::write).fork();
-        try {
-            new FileQueue(further.get(), folder).write();
-            drain();
-        } finally {
-            open.clear();
-        }
-        begun.join();
-    }
-
-    private void drain() {
+    /** Writes on this processor, until no file is left to begin. */
+    void drain() {
         try {
             for (var file = open.poll(); file != null; file = open.poll()) {
                 folder.put(file.getKey(), file.getValue());

@@ -174,13 +174,8 @@ public final class HistoryEdn {
     private void line(
             long atNanos, String process, String type, String function, String value, String more)
             throws IOException {
-        out.append("{:index ").append(Long.toString(index));
-        out.append(", :time ").append(Long.toString(atNanos));
-        out.append(", :process ").append(process);
-        out.append(", :type :").append(type);
-        out.append(", :f :").append(function);
-        out.append(", :value ").append(value);
-        out.append(more).append("}\n");
+        out.write("{:index " + index + ", :time " + atNanos + ", :process " + process + ", :type :"
+                + type + ", :f :" + function + ", :value " + value + more + "}\n");
         index++;
     }
 

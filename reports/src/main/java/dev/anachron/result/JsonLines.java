@@ -59,7 +59,7 @@ public final class JsonLines {
     }
 
     private static Content history(History history, SortedSet<Integer> aborted) {
-        return Content.lines(out -> {
+        return Content.buffered(out -> {
             JsonWriter json = JsonWriter.compact();
             boolean first = true;
             for (Operation operation : history.operations()) {
@@ -91,7 +91,7 @@ public final class JsonLines {
 
     /** {@code trace.jsonl}. */
     public static Content trace(Trace trace) {
-        return Content.lines(out -> {
+        return Content.buffered(out -> {
             JsonWriter json = JsonWriter.compact();
             SortedMap<String, ClockChanged> clocks = new TreeMap<>();
             Deque<LogLine> log = new ArrayDeque<>(trace.log());

@@ -1,11 +1,13 @@
 package dev.anachron.result;
 
+import dev.anachron.engine.Run;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -41,11 +43,10 @@ public final class ResultFiles {
         result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
         for (Judged judged : report.variants()) {
             String name = judged.variant().name();
-            String folder = several ? name + "/" : "";
             if (several) {
-                result.add(folder + SCENARIO, texts.variant(name));
+                result.add(name + "/" + SCENARIO, texts.variant(name));
             }
-            result.addRun(folder, judged);
+            result.files.putAll(ofRun(judged.run(), name, several));
         }
         return result.files;
     }
@@ -83,10 +84,20 @@ public final class ResultFiles {
         return texts.variant(report.variants().get(0).variant().name());
     }
 
-    private void addRun(String folder, Judged judged) {
-        files.put(folder + HISTORY_EDN, HistoryEdn.of(judged.run()));
-        files.put(folder + HISTORY, JsonLines.history(judged.run()));
-        files.put(folder + TRACE, JsonLines.trace(judged.run().trace()));
+    /**
+     * The long files of one variant, which need no verdict.
+     *
+     * @param several whether the result has other variants
+     */
+    public static SortedMap<String, Content> ofRun(Run run, String variant, boolean several) {
+        String folder = several ? variant + "/" : "";
+        return new TreeMap<>(Map.of(
+                folder + HISTORY_EDN,
+                Content.later(() -> HistoryEdn.of(run)),
+                folder + HISTORY,
+                Content.later(() -> JsonLines.history(run)),
+                folder + TRACE,
+                JsonLines.trace(run.trace())));
     }
 
     private void add(String path, String text) {

@@ -11,11 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 
 /**
  * Writes the files of a result to the disk: all of them or none. They are written into a folder
@@ -23,7 +21,7 @@ import java.util.function.Supplier;
  * scenario; folders with other files stay as they are.
  */
 public final class ResultFolder {
-    private static final String KIND = "a result";
+    static final String KIND = "a result";
 
     private ResultFolder() {}
 
@@ -34,35 +32,19 @@ public final class ResultFolder {
      */
     public static void write(Path folder, String scenario, SortedMap<String, Content> files)
             throws CannotWriteException {
-        write(folder, scenario, files, Collections::emptySortedMap);
-    }
-
-    /** The same with further files, which this thread composes while other threads write the first ones. */
-    public static void write(
-            Path folder,
-            String scenario,
-            SortedMap<String, Content> files,
-            Supplier<SortedMap<String, Content>> further)
-            throws CannotWriteException {
-        write(folder, target -> ofResult(target, folder, scenario), files, further);
+        write(folder, target -> ofResult(target, folder, scenario), files);
     }
 
     static void write(Path folder, Replaceable ours, SortedMap<String, Content> files)
             throws CannotWriteException {
-        write(folder, ours, files, Collections::emptySortedMap);
+        try (ResultDraft draft = new ResultDraft(folder, ours)) {
+            draft.finish(() -> files);
+        }
     }
 
-    private static void write(
-            Path folder,
-            Replaceable ours,
-            SortedMap<String, Content> files,
-            Supplier<SortedMap<String, Content>> further)
-            throws CannotWriteException {
-        filled(folder, FolderRule.check(folder, KIND, ours).target(), fresh -> {
-            new FileQueue(files, fresh).writeWhileComposing(further);
-            // Another run may have written the folder in the meantime.
-            fresh.swap(FolderRule.of(resolved(folder), ours));
-        });
+    /** Begins to replace the folder, if it is empty or a result of this scenario. */
+    public static ResultDraft draft(Path folder, String scenario) throws CannotWriteException {
+        return new ResultDraft(folder, target -> ofResult(target, folder, scenario));
     }
 
     /**
@@ -72,7 +54,8 @@ public final class ResultFolder {
     public static void renew(StoredResult stored, SortedMap<String, Content> files)
             throws CannotWriteException {
         Path target = resolved(stored.folder());
-        filled(stored.folder(), target, fresh -> {
+        try (FreshFolder fresh = new FreshFolder(target)) {
+            fresh.begin();
             new FileQueue(files, fresh).write();
             for (String path : files.keySet()) {
                 makeRoom(target.resolve(path));
@@ -88,7 +71,11 @@ public final class ResultFolder {
                     remove(target.resolve(path));
                 }
             }
-        });
+        } catch (IOException e) {
+            throw new CannotWriteException(stored.folder(), e);
+        } catch (UncheckedIOException e) {
+            throw new CannotWriteException(stored.folder(), Objects.requireNonNull(e.getCause()));
+        }
     }
 
     private static void makeRoom(Path place) throws IOException {
@@ -106,21 +93,6 @@ public final class ResultFolder {
         Path folder = Objects.requireNonNull(picture.getParent());
         if (FreshFolder.names(folder).isEmpty()) {
             Files.delete(folder);
-        }
-    }
-
-    private interface Step {
-        void with(FreshFolder fresh) throws IOException, CannotWriteException;
-    }
-
-    private static void filled(Path named, Path target, Step fill) throws CannotWriteException {
-        try (FreshFolder fresh = new FreshFolder(target)) {
-            fresh.begin();
-            fill.with(fresh);
-        } catch (IOException e) {
-            throw new CannotWriteException(named, e);
-        } catch (UncheckedIOException e) {
-            throw new CannotWriteException(named, Objects.requireNonNull(e.getCause()));
         }
     }
 

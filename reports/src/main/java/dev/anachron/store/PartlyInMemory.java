@@ -13,10 +13,9 @@ import java.util.stream.Stream;
 /** Events in a file, of which the insights and the calls are also in memory, since checkers and charts read those many times. */
 record PartlyInMemory(TraceFile file, Events few) implements Events {
     static boolean keeps(TraceEvent event) {
-        return !(event instanceof TraceEvent.Sent || event instanceof TraceEvent.Delivered)
-                && (event instanceof TraceEvent.Invoked
-                        || event instanceof TraceEvent.Completed
-                        || event instanceof Insight);
+        return event instanceof TraceEvent.Invoked
+                || event instanceof TraceEvent.Completed
+                || Insight.includes(event.getClass());
     }
 
     @Override

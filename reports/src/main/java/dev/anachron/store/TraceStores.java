@@ -4,6 +4,8 @@ import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceStore;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +19,21 @@ public final class TraceStores implements AutoCloseable {
     /** This many events take tens of megabytes, so there may be such stores on every processor. */
     public static final int IN_MEMORY = 250_000;
 
+    private static final int EXTENSION = 20_000;
+
+    /** The usual size of an event, with its share of the history. */
+    private static final int EVENT_BYTES = 125;
+
+    /** What the page of a long run needs, whatever the length. */
+    private static final long PAGE_BYTES = 256L << 20;
+
     private final Path folder;
     private final List<TraceFile> files = new ArrayList<>();
     /** The number of further events that may stay in memory, for all runs together. */
     private int room;
+
+    /** How often {@link #room} may still grow by {@link #EXTENSION}. */
+    private long extensions;
 
     /**
      * Prepares the stores for the runs of a command.
@@ -50,6 +63,35 @@ public final class TraceStores implements AutoCloseable {
         return (int) Math.min(Integer.MAX_VALUE, events);
     }
 
+    /** Stores for a command that has no others. They exceed {@link #room(int)} while the heap shows that events are small. */
+    public static TraceStores exclusive(Path folder) {
+        TraceStores stores = new TraceStores(folder, room(1));
+        stores.extensions = (bytesForEvents() / EVENT_BYTES - stores.room) / EXTENSION;
+        return stores;
+    }
+
+    /** The rest of the heap is for checkers and the page. */
+    private static long bytesForEvents() {
+        return (Runtime.getRuntime().maxMemory() - PAGE_BYTES) / 5 * 2;
+    }
+
+    private boolean hasRoom() {
+        if (room == 0 && extensions > 0 && retainedBytes() < bytesForEvents()) {
+            extensions--;
+            room = EXTENSION;
+        }
+        return room > 0;
+    }
+
+    /** The heap in use without new objects, which are mostly garbage: only their pools have no threshold. */
+    private static long retainedBytes() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool ->
+                        pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+                .mapToLong(pool -> pool.getUsage().getUsed())
+                .sum();
+    }
+
     /** A store for one run. */
     public TraceStore store() {
         return new Spilling();
@@ -76,7 +118,7 @@ public final class TraceStores implements AutoCloseable {
             few += PartlyInMemory.keeps(event) ? 1 : 0;
             if (file != null) {
                 file.take(event);
-            } else if (room > 0) {
+            } else if (hasRoom()) {
                 keep(event);
             } else {
                 spill().take(event);

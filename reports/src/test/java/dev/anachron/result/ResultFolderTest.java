@@ -137,11 +137,13 @@ class ResultFolderTest {
         ResultFolder.write(folder, scenario, files("base"));
         List<String> before = FreshFolder.names(folder);
 
-        assertThatThrownBy(
-                        () -> ResultFolder.write(folder, scenario, files("base", "lease"), () -> {
-                            throw new IllegalStateException("no page");
-                        }))
-                .hasMessage("no page");
+        try (ResultDraft draft = ResultFolder.draft(folder, scenario)) {
+            draft.start(files("base", "lease"));
+            assertThatThrownBy(() -> draft.finish(() -> {
+                        throw new IllegalStateException("no page");
+                    }))
+                    .hasMessage("no page");
+        }
 
         assertThat(FreshFolder.names(folder)).isEqualTo(before);
         assertThat(FreshFolder.names(parent)).containsExactly("result");

@@ -201,7 +201,15 @@ public final class Judgement {
         }
         Measures.beyond(measures, named(simulated.variant()))
                 .forEach(more -> numbers.add(named(more).with(more.measurement(dossier))));
-        Judged unmet = new Judged(simulated.variant(), run, findings, numbers, List.of());
+        Judged unmet = new Judged(
+                simulated.variant(),
+                run,
+                dossier.retained(),
+                findings,
+                numbers,
+                List.of(),
+                null,
+                Odds.UNKNOWN);
         if (IsolationChecker.judges(run.history())) {
             TransactionNumbers.of(unmet.dossier())
                     .takeOver(

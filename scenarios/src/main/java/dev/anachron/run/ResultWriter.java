@@ -4,12 +4,14 @@ import dev.anachron.load.Loaded;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultDraft;
 import dev.anachron.result.ResultFiles;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.ScenarioTexts;
 import dev.anachron.scenario.Scenario;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -27,12 +29,23 @@ public final class ResultWriter {
     public static void write(
             Report report, Loaded loaded, String request, Path folder, Rendering rendering)
             throws CannotWriteException {
-        ScenarioTexts texts = texts(loaded, request);
-        ResultFolder.write(
-                folder,
-                report.scenario().name(),
-                ResultFiles.ofRuns(report, texts),
-                () -> ResultFiles.ofPage(report, texts.request(), rendering));
+        try (ResultDraft draft = ResultFolder.draft(folder, report.scenario().name())) {
+            write(report, loaded, request, draft, rendering);
+        }
+    }
+
+    /** Writes the rest of a result folder. */
+    public static void write(
+            Report report, Loaded loaded, String request, ResultDraft draft, Rendering rendering)
+            throws CannotWriteException {
+        draft.start(ResultFiles.ofRuns(report, texts(loaded, request)));
+        draft.finish(() -> ResultFiles.ofPage(report, request, rendering));
+    }
+
+    /** Begins with traces and histories, which another processor can write while the runs are judged. */
+    public static void start(List<Simulated> runs, ResultDraft draft) {
+        runs.forEach(one ->
+                draft.start(ResultFiles.ofRun(one.run(), one.variant().name(), runs.size() > 1)));
     }
 
     static ScenarioTexts texts(Loaded loaded, String request) {

@@ -7,6 +7,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.page.HighlightSelector;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportSummary;
+import dev.anachron.player.RecordingWindows;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -85,7 +86,16 @@ public final class Runs {
             Progress progress,
             UnaryOperator<Judged> further,
             Maker made) {
-        List<Simulated> simulated = simulate(scenario, simulator, progress);
+        return report(scenario, simulate(scenario, simulator, progress), progress, further, made);
+    }
+
+    /** The same steps after the simulation. */
+    public static Report report(
+            Scenario scenario,
+            List<Simulated> simulated,
+            Progress progress,
+            UnaryOperator<Judged> further,
+            Maker made) {
         progress.judges();
         List<Simulated> runs = probed(simulated);
         List<Judged> judged = Judgement.check(runs).parallelStream()
@@ -152,12 +162,14 @@ public final class Runs {
     public static List<Judged> watched(List<Judged> variants) {
         return variants.parallelStream()
                 .map(judged -> judged.run().states().isEmpty()
-                        ? judged.with(SecondLook.watched(
-                                judged.run(),
-                                judged.variant().setup(),
-                                HighlightSelector.shown(judged, variants.size())))
+                        ? watched(judged, HighlightSelector.shown(judged, variants.size()))
                         : judged)
                 .toList();
+    }
+
+    private static Judged watched(Judged judged, RecordingWindows shown) {
+        return judged.with(SecondLook.watched(
+                judged.run(), judged.variant().setup(), shown::contain, shown.endNanos()));
     }
 
     /**

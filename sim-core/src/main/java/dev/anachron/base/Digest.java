@@ -35,6 +35,18 @@ public final class Digest {
         waiting[count++] = word;
     }
 
+    /** A short hash of all words so far. More may follow. */
+    public long soFar() {
+        long state = words;
+        for (long lane : lanes) {
+            state = round(state, lane);
+        }
+        for (int i = 0; i < count; i++) {
+            state = round(state, waiting[i]);
+        }
+        return state;
+    }
+
     /** Gives the waiting words to the lanes, every fourth word to the same lane. */
     private void take() {
         long first = lanes[0];

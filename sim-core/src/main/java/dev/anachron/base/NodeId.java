@@ -10,6 +10,8 @@ public final class NodeId implements Comparable<NodeId> {
     private final String name;
     /** Cached, since it is needed for every message. */
     private final int hash;
+
+    private final int connectionAt;
     /** The number that stands for the name in the hash of a run. */
     final long digested;
 
@@ -21,6 +23,7 @@ public final class NodeId implements Comparable<NodeId> {
     public NodeId(String name) {
         this.name = name;
         this.hash = name.hashCode();
+        this.connectionAt = name.indexOf(CONNECTION);
         this.digested = Fnv.hash(name);
     }
 
@@ -35,8 +38,7 @@ public final class NodeId implements Comparable<NodeId> {
 
     /** The client whose connection this is; any other party itself. */
     public NodeId owner() {
-        int mark = name.indexOf(CONNECTION);
-        return mark < 0 ? this : new NodeId(name.substring(0, mark));
+        return connectionAt < 0 ? this : new NodeId(name.substring(0, connectionAt));
     }
 
     @Override
@@ -52,7 +54,7 @@ public final class NodeId implements Comparable<NodeId> {
 
     @Override
     public int compareTo(NodeId other) {
-        return name.compareTo(other.name);
+        return equals(other) ? 0 : name.compareTo(other.name);
     }
 
     @Override

@@ -209,13 +209,18 @@ public sealed interface Value extends Described {
 
         /** The text on one line, quoted as in EDN and JSON. */
         public static String quoted(String text) {
-            return '"'
-                    + text.replace("\\", "\\\\")
-                            .replace("\"", "\\\"")
-                            .replace("\n", "\\n")
-                            .replace("\r", "\\r")
-                            .replace("\t", "\\t")
-                    + '"';
+            StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
+            for (int at = 0; at < text.length(); at++) {
+                char character = text.charAt(at);
+                switch (character) {
+                    case '\\', '"' -> quoted.append('\\').append(character);
+                    case '\n' -> quoted.append("\\n");
+                    case '\r' -> quoted.append("\\r");
+                    case '\t' -> quoted.append("\\t");
+                    default -> quoted.append(character);
+                }
+            }
+            return quoted.append('"').toString();
         }
     }
 

@@ -50,6 +50,11 @@ public record Version(long epoch, long position) implements Comparable<Version> 
     /** As in the literature on Raft: {@code 7@2}; without epochs, {@code 7}. */
     @Override
     public String toString() {
-        return epoch == 0 && position > 0 ? Long.toString(position) : position + "@" + epoch;
+        return appendTo(new StringBuilder()).toString();
+    }
+
+    StringBuilder appendTo(StringBuilder text) {
+        text.append(position);
+        return epoch == 0 && position > 0 ? text : text.append('@').append(epoch);
     }
 }

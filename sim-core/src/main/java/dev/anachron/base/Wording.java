@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Writes a description as one line of text, for transcripts and messages. */
 final class Wording implements Description {
-    private final StringBuilder line = new StringBuilder();
+    private final StringBuilder line = new StringBuilder(80);
 
     private final boolean prose;
 
@@ -61,13 +61,13 @@ final class Wording implements Description {
 
     @Override
     public Description put(String name, Version version) {
-        next().append(name).append('=').append(version);
+        version.appendTo(next().append(name).append('='));
         return this;
     }
 
     @Override
     public Description value(Version version) {
-        next().append(version);
+        version.appendTo(next());
         return this;
     }
 

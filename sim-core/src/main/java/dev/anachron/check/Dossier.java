@@ -31,12 +31,12 @@ public final class Dossier {
     private static final Question<Collection<History>> BY_OBJECT =
             run -> run.history().byKey().values();
 
-    private static final Question<ClusterTimeline> TIMELINE =
+    private static final Retained<ClusterTimeline> TIMELINE =
             run -> new ClusterTimeline(run.trace());
 
-    private static final Question<Map<NodeId, List<Operation>>> BY_CLIENT =
+    private static final Retained<Map<NodeId, List<Operation>>> BY_CLIENT =
             run -> run.history().byClient();
-    private static final Question<Long> END = Dossier::lastNanos;
+    private static final Retained<Long> END = Dossier::lastNanos;
 
     private final Shard shard;
     private final History history;
@@ -55,6 +55,10 @@ public final class Dossier {
     public interface Question<T> {
         T answer(Dossier run);
     }
+
+    /** A question that reports ask again after the checkers. Its answer must not refer to the dossier. */
+    @FunctionalInterface
+    public interface Retained<T> extends Question<T> {}
 
     /** The input for a run. */
     public Dossier(History history, Trace trace) {
@@ -136,6 +140,14 @@ public final class Dossier {
     /** The roles, stops, logs and versions of the nodes over time. */
     public ClusterTimeline timeline() {
         return answer(TIMELINE);
+    }
+
+    /** A copy with only the {@link Retained} answers, since the others take much memory. */
+    public Dossier retained() {
+        Dossier copy = new Dossier(shard, history, trace, clientsOnly);
+        copy.answers.putAll(answers);
+        copy.answers.keySet().removeIf(question -> !(question instanceof Retained));
+        return copy;
     }
 
     /** The answer to a question, which is computed once. */

@@ -183,7 +183,8 @@ final class Kernel implements ProcessContext.Supervisor {
                 run.faults().stream()
                         .filter(one -> !one.hadEffect())
                         .map(Run.FaultReport::number)
-                        .collect(Collectors.toCollection(TreeSet::new)));
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                List.copyOf(recorder.prefixHashes));
         Trace ended = run.trace().with(aftermath);
         return run.with(
                 causes == null

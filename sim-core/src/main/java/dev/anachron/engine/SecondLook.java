@@ -1,15 +1,18 @@
 package dev.anachron.engine;
 
+import dev.anachron.base.BinarySearch;
 import dev.anachron.engine.cluster.Watch;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.InsightEvents;
+import dev.anachron.trace.PrefixHash;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.TraceStore;
 import dev.anachron.trace.WarsLatencies;
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -113,19 +116,38 @@ public final class SecondLook {
      *     much memory
      */
     public static Run watched(Run run, Setup setup, LongPredicate wanted) {
+        return watched(run, setup, wanted, SimTime.NEVER);
+    }
+
+    /** The same, if no moment after this one is wanted. A long run is then repeated only in part. */
+    public static Run watched(Run run, Setup setup, LongPredicate wanted, long untilNanos) {
         Protocol protocol = setup.cluster().protocol();
         if (protocol.repeatability() == Protocol.Repeatability.NONE) {
             return run;
         }
         Kernel kernel = new Kernel(setup, run.seed(), true, null);
         Watch watch = kernel.watch(wanted);
-        String hash = kernel.run(null, Trace::notKept).trace().hash();
-        if (hash.equals(run.trace().hash())) {
+        if (repeats(kernel, run, untilNanos)) {
             return run.with(watch.states());
         }
         if (protocol.repeatability() == Protocol.Repeatability.CERTAIN) {
             throw new IllegalStateException("a run that is looked at is another run");
         }
         return run;
+    }
+
+    /** Simulates beyond a moment, up to the next hash that the run has, and compares that. */
+    private static boolean repeats(Kernel kernel, Run run, long untilNanos) {
+        List<PrefixHash> known = run.trace().aftermath().prefixHashes();
+        int next = BinarySearch.firstIndex(known, prefix -> prefix.atNanos() > untilNanos);
+        if (next == known.size()) {
+            return kernel.run(null, Trace::notKept)
+                    .trace()
+                    .hash()
+                    .equals(run.trace().hash());
+        }
+        List<PrefixHash> again = kernel.recorder.prefixHashes;
+        kernel.runUntil(() -> again.size() > next);
+        return again.contains(known.get(next));
     }
 }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param load of all shards together
  * @param wallClockReaders the nodes that ever read their wall clock
  * @param idleFaults the numbers of the faults that had no effect
+ * @param prefixHashes in the order of time
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -43,7 +44,8 @@ public record Aftermath(
         CheckedSteps steps,
         LoadCounts load,
         List<NodeId> wallClockReaders,
-        SortedSet<Integer> idleFaults) {
+        SortedSet<Integer> idleFaults,
+        List<PrefixHash> prefixHashes) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -66,7 +68,8 @@ public record Aftermath(
                 CheckedSteps.NONE,
                 LoadCounts.NONE,
                 List.of(),
-                Collections.emptySortedSet());
+                Collections.emptySortedSet(),
+                List.of());
     }
 
     /** The part that concerns these nodes. */
@@ -85,7 +88,8 @@ public record Aftermath(
                 steps,
                 load,
                 wallClockReaders,
-                idleFaults);
+                idleFaults,
+                prefixHashes);
     }
 
     /** A copy whose facts have the form in which these events are stored, so that they can be compared. */
@@ -104,7 +108,8 @@ public record Aftermath(
                 steps.asKeptIn(events),
                 load,
                 wallClockReaders,
-                idleFaults);
+                idleFaults,
+                prefixHashes);
     }
 
     public boolean hadEffect(int fault) {

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** Goes back from events along their causes: the input that was handled, the send behind it, the input behind that. */
 public final class CausalGraph {
     /** A trace may be too long for memory, so causes that lie further back than this many inputs or messages are not found. */
-    private static final int REMEMBERED = 100_000;
+    static final int REMEMBERED = 100_000;
 
     private static final int DEPTH = 8;
 
-    private final Map<Integer, Link> inputs = recent();
-    private final Map<Long, Sent> sends = recent();
+    private final RecentValues<Link> inputs = new RecentValues<>(REMEMBERED);
+    private final RecentValues<Sent> sends = new RecentValues<>(REMEMBERED);
 
     /**
      * One input on the way to an event.
@@ -48,11 +48,14 @@ public final class CausalGraph {
                 .collect(Collectors.groupingBy(
                         TraceEvent::atNanos, TreeMap::new, Collectors.toList()));
         CausalGraph graph = new CausalGraph();
+        long firstNanos = wanted.isEmpty() ? -1 : wanted.firstKey();
+        long lastNanos = wanted.isEmpty() ? -1 : wanted.lastKey();
         for (TraceEvent event : events) {
-            if (wanted.isEmpty() || event.atNanos() > wanted.lastKey()) {
+            long atNanos = event.atNanos();
+            if (atNanos > lastNanos) {
                 break;
             }
-            if (wanted.getOrDefault(event.atNanos(), List.of()).contains(event)) {
+            if (atNanos >= firstNanos && wanted.getOrDefault(atNanos, List.of()).contains(event)) {
                 causes.put(event, graph.behind(event));
             }
             graph.add(event);
@@ -62,19 +65,22 @@ public final class CausalGraph {
 
     void add(TraceEvent event) {
         if (event instanceof Sent sent) {
-            sends.put(sent.id(), sent);
+            sends.add(sent.id(), sent);
         } else if (event instanceof Delivered delivered) {
-            inputs.put(delivered.number(), new Link(delivered, sends.get(delivered.id())));
+            inputs.add(delivered.number(), new Link(delivered, sends.get(delivered.id())));
         } else if (event instanceof TimerFired fired) {
-            inputs.put(fired.number(), new Link(fired, null));
+            inputs.add(fired.number(), new Link(fired, null));
         }
     }
 
     private List<Link> behind(TraceEvent event) {
         List<Link> links = new ArrayList<>();
         int cause = event.cause();
-        while (cause != TraceEvent.NO_INPUT && links.size() < DEPTH && inputs.containsKey(cause)) {
+        while (cause != TraceEvent.NO_INPUT && links.size() < DEPTH) {
             Link link = inputs.get(cause);
+            if (link == null) {
+                break;
+            }
             links.add(link);
             cause = link.sent == null ? link.input.cause() : link.sent.cause();
         }

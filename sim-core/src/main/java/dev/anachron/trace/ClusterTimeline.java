@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -174,9 +175,11 @@ public final class ClusterTimeline {
 
     /** For how long a node or client was down or paused between two moments. */
     public long stoppedNanos(NodeId node, long sinceNanos, long untilNanos) {
-        return stops.getOrDefault(node, List.of()).stream()
-                .mapToLong(stop -> stop.overlapNanos(sinceNanos, untilNanos))
-                .sum();
+        long nanos = 0;
+        for (Span<ProcessChanged> stop : stops.getOrDefault(node, List.of())) {
+            nanos += stop.overlapNanos(sinceNanos, untilNanos);
+        }
+        return nanos;
     }
 
     /** The times in which a node was down, in order, if they began at this moment or later. */
@@ -257,8 +260,10 @@ public final class ClusterTimeline {
 
     private static final class Replay {
         private final Observer observer;
-        private final SortedMap<NodeId, ReplicaState> states = new TreeMap<>();
+        private final Map<NodeId, ReplicaState> states = new LinkedHashMap<>();
         private final Map<Version, String> keys = new LinkedHashMap<>();
+        private final Function<NodeId, ReplicaState> newState =
+                node -> new ReplicaState(node, keys);
 
         /** Restarts after which the node has noted nothing yet. If it crashes again, its disk is as it was. */
         private final SortedMap<NodeId, ProcessChanged> silent = new TreeMap<>();
@@ -308,8 +313,9 @@ public final class ClusterTimeline {
         }
 
         private void take(Noted noted) {
-            state(noted.node()).take(noted.fact());
-            observer.noted(noted, state(noted.node()), starting.containsKey(noted.node()));
+            ReplicaState state = state(noted.node());
+            state.take(noted.fact());
+            observer.noted(noted, state, starting.containsKey(noted.node()));
         }
 
         private void begin(NodeId node) {
@@ -328,7 +334,7 @@ public final class ClusterTimeline {
         }
 
         private ReplicaState state(NodeId node) {
-            return states.computeIfAbsent(node, unused -> new ReplicaState(node, keys));
+            return states.computeIfAbsent(node, newState);
         }
 
         /** A node that is still silent when all is over has found nothing on its disk. */
@@ -337,7 +343,7 @@ public final class ClusterTimeline {
                 List.copyOf(silent.keySet()).forEach(this::begin);
             }
             List.copyOf(starting.keySet()).forEach(this::settle);
-            return states;
+            return new TreeMap<>(states);
         }
     }
 }

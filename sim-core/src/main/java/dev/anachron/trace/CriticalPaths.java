@@ -53,11 +53,16 @@ public final class CriticalPaths {
     /** @param totalNanos with all earlier flushes of its node */
     private record Flush(long nanos, long totalNanos) {}
 
+    private static final class Handler {
+        /** When it was done; {@link SimTime#NEVER} until it has had an effect. */
+        long doneNanos = SimTime.NEVER;
+    }
+
     private final ClusterTimeline timeline;
     private final CausalGraph graph = new CausalGraph();
 
-    /** By input, when its handler was done. */
-    private final Map<Integer, Long> doneNanos = CausalGraph.recent();
+    /** By the number of its input. */
+    private final RecentValues<Handler> handlers = new RecentValues<>(CausalGraph.REMEMBERED);
 
     /** By node and by their ends. */
     private final Map<NodeId, NavigableMap<Long, Flush>> flushes = new LinkedHashMap<>();
@@ -106,14 +111,17 @@ public final class CriticalPaths {
                 own.pollFirstEntry();
             }
         }
-        if (!(event instanceof Input)) {
-            // A handler that sent a message when its flush began is done when the flush ends.
-            doneNanos.merge(
-                    event.cause(),
-                    event.atNanos(),
-                    (first, now) -> first == latestFlush.fromNanos() && now == latestFlush.toNanos()
-                            ? now
-                            : first);
+        if (event instanceof Input input) {
+            handlers.add(input.number(), new Handler());
+            return;
+        }
+        Handler handler = handlers.get(event.cause());
+        // A handler that sent a message when its flush began is done when the flush ends.
+        if (handler != null
+                && (handler.doneNanos == SimTime.NEVER
+                        || (handler.doneNanos == latestFlush.fromNanos()
+                                && event.atNanos() == latestFlush.toNanos()))) {
+            handler.doneNanos = event.atNanos();
         }
     }
 
@@ -188,13 +196,18 @@ public final class CriticalPaths {
             back(
                     sent.atNanos(),
                     Kind.NETWORK,
-                    Stream.of(sent.from(), node).sorted().toList(),
+                    sent.from().compareTo(node) < 0
+                            ? List.of(sent.from(), node)
+                            : List.of(node, sent.from()),
                     sent.message().type());
             return graph.link(sent.cause());
         }
 
         private long doneNanos(Input input) {
-            return doneNanos.getOrDefault(input.number(), input.atNanos());
+            Handler handler = handlers.get(input.number());
+            return handler == null || handler.doneNanos == SimTime.NEVER
+                    ? input.atNanos()
+                    : handler.doneNanos;
         }
 
         private void atNode(long atNanos, NodeId node, Kind flushing, Kind otherwise) {

@@ -1,21 +1,23 @@
 package dev.anachron.codec.json;
 
 import java.io.IOException;
-import java.io.Writer;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Writes JSON (RFC 8259) token by token, so that large data needs no tree. */
 public final class JsonWriter {
     private static final String HEX = "0123456789ABCDEF";
+    private static final int[] FIRST_BYTES = {0x00, 0xC0, 0xE0, 0xF0};
     private static final int BILLION = 1_000_000_000;
 
     private static final int[] POWERS = {
         1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000, BILLION
     };
 
-    /** By character of Latin-1, whether it needs no escape. */
-    private static final boolean[] PLAIN = new boolean[256];
+    /** By character of ASCII, whether it needs no escape. */
+    private static final boolean[] PLAIN = new boolean[128];
 
     static {
         for (char character = ' '; character < PLAIN.length; character++) {
@@ -25,8 +27,8 @@ public final class JsonWriter {
 
     private final boolean indented;
 
-    /** Not a StringBuilder, whose methods take several times as long in a browser. */
-    private char[] text = new char[256];
+    /** In UTF-8, since encoding a long trace afterwards takes as long as making it. */
+    private byte[] text = new byte[256];
 
     private int size;
     private int depth;
@@ -120,7 +122,7 @@ public final class JsonWriter {
     }
 
     /** Ends a line of a file with one value per line, and moves the text there. */
-    public void endLine(Writer out) throws IOException {
+    public void endLine(OutputStream out) throws IOException {
         append('\n');
         out.write(text, 0, size);
         size = 0;
@@ -128,7 +130,7 @@ public final class JsonWriter {
 
     /** The text so far. */
     public String text() {
-        return new String(text, 0, size);
+        return new String(text, 0, size, StandardCharsets.UTF_8);
     }
 
     private JsonWriter begin(char bracket) {
@@ -171,42 +173,47 @@ public final class JsonWriter {
     }
 
     private void quote(String string) {
-        int length = string.length();
-        reserve(length + 2);
-        char[] to = text;
-        int start = size + 1;
-        to[start - 1] = '"';
-        for (int at = 0; at < length; at++) {
-            char character = string.charAt(at);
-            if (character >= PLAIN.length || !PLAIN[character]) {
-                size = start + at;
-                escapeFrom(at, string);
-                append('"');
-                return;
-            }
-            to[start + at] = character;
+        append('"');
+        int at = copyPlain(string, 0);
+        while (at < string.length()) {
+            int character = string.codePointAt(at);
+            encode(character);
+            at = copyPlain(string, at + Character.charCount(character));
         }
-        to[start + length] = '"';
-        size = start + length + 1;
+        append('"');
     }
 
-    /**
-     * Escapes only quotes, backslashes, control characters, and halves of pairs that UTF-8 cannot
-     * hold.
-     */
-    private void escapeFrom(int from, String string) {
+    /** Copies up to the first character that needs more than a byte, and returns its index. */
+    private int copyPlain(String string, int from) {
+        int length = string.length();
+        reserve(length - from);
+        byte[] to = text;
+        int offset = size - from;
+        boolean[] plain = PLAIN;
         int at = from;
-        while (at < string.length()) {
-            char character = string.charAt(at++);
-            if (character < PLAIN.length ? PLAIN[character] : !Character.isSurrogate(character)) {
-                append(character);
-            } else if (at < string.length()
-                    && Character.isSurrogatePair(character, string.charAt(at))) {
-                append(character);
-                append(string.charAt(at++));
-            } else {
-                escape(character);
+        for (; at < length; at++) {
+            char character = string.charAt(at);
+            if (character >= plain.length || !plain[character]) {
+                break;
             }
+            to[offset + at] = (byte) character;
+        }
+        size = offset + at;
+        return at;
+    }
+
+    /** Writes UTF-8 (RFC 3629, section 3). Quotes, backslashes, control characters and halves of pairs are escaped. */
+    private void encode(int character) {
+        if (character < PLAIN.length
+                || (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE)) {
+            escape((char) character);
+            return;
+        }
+        int following = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
+        reserve(following + 1);
+        text[size++] = (byte) (FIRST_BYTES[following] | (character >> (6 * following)));
+        for (int shift = 6 * (following - 1); shift >= 0; shift -= 6) {
+            text[size++] = (byte) (0x80 | ((character >> shift) & 0x3F));
         }
     }
 
@@ -235,31 +242,36 @@ public final class JsonWriter {
             count++;
         }
         reserve(count);
-        char[] to = text;
+        byte[] to = text;
         int first = size;
         int rest = number;
         for (int at = first + count - 1; at >= first; at--) {
             int tenth = rest / 10;
-            to[at] = (char) ('0' + rest - 10 * tenth);
+            to[at] = (byte) ('0' + rest - 10 * tenth);
             rest = tenth;
         }
         size = first + count;
     }
 
-    private void append(char character) {
+    private void append(char ascii) {
         reserve(1);
-        text[size++] = character;
+        text[size++] = (byte) ascii;
     }
 
     private void append(String string) {
-        reserve(string.length());
-        string.getChars(0, string.length(), text, size);
-        size += string.length();
+        byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
+        reserve(bytes.length);
+        System.arraycopy(bytes, 0, text, size, bytes.length);
+        size += bytes.length;
     }
 
     private void reserve(int more) {
         if (size + more > text.length) {
-            text = Arrays.copyOf(text, Math.max(size + more, 2 * text.length));
+            grow(more);
         }
+    }
+
+    private void grow(int more) {
+        text = Arrays.copyOf(text, Math.max(size + more, 2 * text.length));
     }
 }

@@ -18,12 +18,14 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultDraft;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.ResultJson;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
+import dev.anachron.run.Simulated;
 import dev.anachron.run.Version;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.Missing;
@@ -130,17 +132,23 @@ public final class RunCommand extends Subcommand {
         }
         Headline headline = arguments.headline(terminal(), !json);
         try (TraceStores stores = stores(loaded)) {
-            Report report = Runs.report(
-                    loaded.scenario(),
-                    Runs.Simulator.keeping(stores),
-                    headline,
-                    this::explained,
-                    new Runs.Maker(
-                            Version.text(),
-                            command(loaded, arguments.variants),
-                            command(loaded, List.of()),
-                            OwnProtocols.jars()));
-            return write(report, loaded, noReport ? "" : page.request(), headline);
+            List<Simulated> runs =
+                    Runs.simulate(loaded.scenario(), Runs.Simulator.keeping(stores), headline);
+            try (ResultDraft draft =
+                    ResultFolder.draft(folder(loaded), loaded.scenario().name())) {
+                ResultWriter.start(runs, draft);
+                Report report = Runs.report(
+                        loaded.scenario(),
+                        runs,
+                        headline,
+                        this::explained,
+                        new Runs.Maker(
+                                Version.text(),
+                                command(loaded, arguments.variants),
+                                command(loaded, List.of()),
+                                OwnProtocols.jars()));
+                return write(report, loaded, noReport ? "" : page.request(), headline, draft);
+            }
         }
     }
 
@@ -177,7 +185,7 @@ public final class RunCommand extends Subcommand {
 
     /** Keeps long traces on the disk of the result, which needs the space anyway. */
     private TraceStores stores(Loaded loaded) throws CannotWriteException {
-        return new TraceStores(ResultFolder.nearest(folder(loaded)), TraceStores.room(1));
+        return TraceStores.exclusive(ResultFolder.nearest(folder(loaded)));
     }
 
     /** Adds explanations that need further runs, if they are requested. */
@@ -193,7 +201,8 @@ public final class RunCommand extends Subcommand {
                 + (odds ? " --odds" : "");
     }
 
-    private int write(Report report, Loaded loaded, String request, Headline headline)
+    private int write(
+            Report report, Loaded loaded, String request, Headline headline, ResultDraft draft)
             throws CannotWriteException, InvalidScenarioException {
         Path folder = folder(loaded);
 
@@ -203,9 +212,9 @@ public final class RunCommand extends Subcommand {
         EarlierFiles earlier = EarlierFiles.in(folder);
         try {
             if (noReport) {
-                ResultWriter.write(report, loaded, request, folder, Rendering.NOTHING);
+                ResultWriter.write(report, loaded, request, draft, Rendering.NOTHING);
             } else {
-                showAndWrite(report, loaded, request, folder);
+                showAndWrite(report, loaded, request, draft);
             }
         } finally {
             headline.rests();
@@ -239,12 +248,14 @@ public final class RunCommand extends Subcommand {
      * Repeats the runs for the states that the page shows, then writes. This needs more memory than the run. Without
      * enough of it, the run is kept nevertheless.
      */
-    private void showAndWrite(Report report, Loaded loaded, String request, Path folder)
+    private void showAndWrite(Report report, Loaded loaded, String request, ResultDraft draft)
             throws CannotWriteException {
         try {
             Report shown = Runs.shown(report).withSets(arguments.sets);
-            ResultWriter.write(shown, loaded, request, folder, charts.rendering());
+            ResultWriter.write(shown, loaded, request, draft, charts.rendering());
         } catch (OutOfMemoryError e) {
+            draft.close();
+            Path folder = folder(loaded);
             ResultWriter.write(report, loaded, "", folder, Rendering.NOTHING);
             throw new CannotWriteException("the report needs " + Terminal.tooMuchMemory()
                     + ". The rest of the result is in " + folder

@@ -121,7 +121,7 @@ public final class StoryCauses {
                 .map(Finding::checker)
                 .toList();
         return Counterfactual.of(told.get(0), judged)
-                .ask(all.with(kept), promises, Recording::whole, ended -> {
+                .ask(all.with(kept), promises, Recording::onDemand, ended -> {
                     Dossier other =
                             new Dossier(ended.run().history(), ended.run().trace());
                     return told.stream()

@@ -8,9 +8,10 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,10 @@ final class DistinctVersions {
     private final WriteOrder order;
 
     /** By the store's version, the distinct versions of its writes so far. */
-    private final Map<Version, List<Version>> uses = new TreeMap<>();
+    private final Map<Version, List<Version>> uses = new LinkedHashMap<>();
 
     /** By distinct version. The sources of each write are distinct versions, too. */
-    private final Map<Version, Write> writes = new TreeMap<>();
+    private final Map<Version, Write> writes = new LinkedHashMap<>();
 
     DistinctVersions(WriteOrder order) {
         this.order = order;
@@ -35,16 +36,18 @@ final class DistinctVersions {
     /** Takes a new write, and returns it with its distinct version. */
     Write add(Noted noted, Fact.Written written) {
         List<Version> madeOf = written.madeOf();
-        Fact.Written what = new Fact.Written(
-                written.version(),
-                written.client(),
-                written.command(),
-                written.value(),
-                madeOf == null
-                        ? null
-                        : madeOf.stream()
-                                .map(source -> sourceOf(written, source))
-                                .toList());
+        Fact.Written what = uses.size() == writes.size()
+                ? written // no version has a substitute yet
+                : new Fact.Written(
+                        written.version(),
+                        written.client(),
+                        written.command(),
+                        written.value(),
+                        madeOf == null
+                                ? null
+                                : madeOf.stream()
+                                        .map(source -> sourceOf(written, source))
+                                        .toList());
         List<Version> earlier =
                 uses.computeIfAbsent(written.version(), unused -> new ArrayList<>());
         Write first = order.find(written.version());
@@ -110,11 +113,14 @@ final class DistinctVersions {
     /** Of the possible writes of a version, the latest one that fits, or else the latest. */
     private @Nullable Write best(
             Version version, Predicate<Write> possible, Predicate<Write> fits) {
-        return uses.getOrDefault(version, List.of()).stream()
-                .map(writes::get)
-                .filter(possible)
-                .reduce((one, later) -> fits.test(one) && !fits.test(later) ? one : later)
-                .orElse(null);
+        Write best = null;
+        for (Version distinct : uses.getOrDefault(version, List.of())) {
+            Write later = Objects.requireNonNull(writes.get(distinct));
+            if (possible.test(later) && (best == null || !fits.test(best) || fits.test(later))) {
+                best = later;
+            }
+        }
+        return best;
     }
 
     /** The write of a distinct version; null if there is none. */

@@ -46,7 +46,7 @@ final class Invariants {
             throw new IllegalArgumentException("several shards have no log in common");
         }
         Guard guard = new Guard(invariants, new LogStates(false));
-        if (facts(part) > 0) {
+        if (hasFacts(part)) {
             for (Insight event : part.trace().events().insights()) {
                 if (guard.see(event) != null && guard.areAllBroken()) {
                     break;
@@ -56,15 +56,13 @@ final class Invariants {
         return guard.verdicts();
     }
 
-    /**
-     * The number of facts other than answers to clients. This extra pass saves time: it brings the
-     * facts back into the processor's caches, which is faster while nothing else happens.
-     */
-    private static int facts(Dossier part) {
-        int facts = 0;
+    /** Whether there are facts other than answers to clients. */
+    private static boolean hasFacts(Dossier part) {
         for (Insight event : part.trace().events().insights()) {
-            facts += event instanceof Noted noted && !(noted.fact() instanceof Fact.Served) ? 1 : 0;
+            if (event instanceof Noted noted && !(noted.fact() instanceof Fact.Served)) {
+                return true;
+            }
         }
-        return facts;
+        return false;
     }
 }

@@ -164,6 +164,9 @@ final class VersionRemains implements Remains {
     }
 
     private void lookAfterAll() {
+        if (doubtful.isEmpty()) {
+            return;
+        }
         for (String key : doubtful) {
             kept.getOrDefault(key, new TreeSet<>()).removeIf(version -> !remains(key, version));
         }
@@ -253,8 +256,10 @@ final class VersionRemains implements Remains {
         switch (stored.holding()) {
             case TAKEN -> {
                 SortedSet<Version> held = held(key, node);
-                if (!held.stream().allMatch(before -> ancestry.keeps(version, before))) {
-                    doubtful.add(key);
+                for (Version before : held) {
+                    if (!ancestry.keeps(version, before)) {
+                        doubtful.add(key);
+                    }
                 }
                 held.clear();
                 held.add(version);
@@ -301,6 +306,11 @@ final class VersionRemains implements Remains {
     }
 
     private boolean isThere(String key, Version version) {
+        for (SortedSet<Version> held : taken.getOrDefault(key, new TreeMap<>()).values()) {
+            if (held.contains(version)) {
+                return true;
+            }
+        }
         return there(key, new TreeSet<>()).anyMatch(now -> ancestry.keeps(now, version));
     }
 

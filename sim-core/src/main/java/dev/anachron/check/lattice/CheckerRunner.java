@@ -119,7 +119,7 @@ public final class CheckerRunner {
         return Lattice.implied(name).stream()
                 .filter(weaker -> name.equals(LINEARIZABLE)
                         || !Lattice.SESSION_GUARANTEES.contains(weaker)
-                        || !Dependencies.of(run).knowledge().byStore())
+                        || !Dependencies.isByStore(run))
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import dev.anachron.check.Violations;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +71,7 @@ public final class EmptyReads implements CountedErrors {
                 reads.add(read);
             }
         }
-        reads.sort(Comparator.comparingInt(Operation::id));
+
         return reads;
     }
 

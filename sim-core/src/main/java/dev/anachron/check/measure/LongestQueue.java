@@ -6,6 +6,9 @@ import dev.anachron.check.Violation;
 
 /** The longest queue of requests at any node. */
 public final class LongestQueue extends AbstractMeasure {
+    private static final Dossier.Retained<Integer> QUESTION =
+            run -> run.trace().events().longestQueue();
+
     public LongestQueue() {
         super(
                 "longest-queue",
@@ -14,7 +17,11 @@ public final class LongestQueue extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        return run.trace().events().longestQueue();
+        return of(run);
+    }
+
+    public static int of(Dossier run) {
+        return run.answer(QUESTION);
     }
 
     @Override

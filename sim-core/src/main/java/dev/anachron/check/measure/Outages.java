@@ -4,7 +4,6 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 
@@ -29,7 +28,7 @@ public final class Outages {
     /** A client that asks again this soon has kept asking. */
     static final long PAUSE_NANOS = SimTime.SECOND;
 
-    private static final Question<Outages> QUESTION =
+    private static final Dossier.Retained<Outages> QUESTION =
             run -> new Outages(run.parts(), Dossier::byClient);
 
     private final Map<NodeId, List<Interval>> byClient = new LinkedHashMap<>();

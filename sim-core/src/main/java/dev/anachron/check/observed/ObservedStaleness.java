@@ -3,7 +3,6 @@ package dev.anachron.check.observed;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The staleness that values and times alone prove. */
 public final class ObservedStaleness {
-    private static final Question<List<ObservedRead>> QUESTION = ObservedStaleness::find;
+    private static final Dossier.Retained<List<ObservedRead>> QUESTION = ObservedStaleness::find;
 
     private ObservedStaleness() {}
 

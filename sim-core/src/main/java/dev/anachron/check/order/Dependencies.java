@@ -61,6 +61,10 @@ public final class Dependencies {
     private static final Question<Dependencies> QUESTION =
             run -> new DependenciesBuilder(run).build();
 
+    private static final Question<Boolean> BY_STORE = run -> run.history().operations().stream()
+                    .anyMatch(one -> one.ok() && !one.version().equals(Version.NONE))
+            && Replay.explains(run.history());
+
     final Operation[] operations;
     final int[] object;
     final boolean[] change;
@@ -87,6 +91,8 @@ public final class Dependencies {
     private @Nullable Dependencies whole;
     private @Nullable Dependencies byAnswers;
     private @Nullable Boolean gives;
+    private @Nullable Boolean sourcesByStore;
+    private @Nullable Answers answers;
     private @Nullable Verdict byWriters;
     private @Nullable List<Dependencies> choices;
 
@@ -185,6 +191,19 @@ public final class Dependencies {
         return run.answer(QUESTION);
     }
 
+    /** What the answers certainly include and lack. Two guarantees share this. */
+    Answers answers() {
+        if (answers == null) {
+            answers = new Answers(this, null);
+        }
+        return answers;
+    }
+
+    /** Tells {@link Knowledge#byStore} without computing the dependencies. */
+    public static boolean isByStore(Dossier run) {
+        return run.answer(BY_STORE);
+    }
+
     /** Which chains change which object. */
     public Writers writers() {
         if (writers == null) {
@@ -240,10 +259,13 @@ public final class Dependencies {
 
     /** Whether versions tell which change an answer saw although its value does not. */
     boolean sourcesByStore() {
-        return knowledge.byStore()
-                && history.operations().stream()
-                        .anyMatch(one -> Effect.deletes(one.command())
-                                || one.value().equals(Value.of(false)));
+        if (sourcesByStore == null) {
+            sourcesByStore = knowledge.byStore()
+                    && history.operations().stream()
+                            .anyMatch(one -> Effect.deletes(one.command())
+                                    || one.value().equals(Value.of(false)));
+        }
+        return sourcesByStore;
     }
 
     /** Whether versions tell what was read of a counter, a list or a set. */

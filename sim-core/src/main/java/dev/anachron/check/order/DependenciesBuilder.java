@@ -61,9 +61,7 @@ final class DependenciesBuilder {
     DependenciesBuilder(Dossier run) {
         this.history = run.history();
         this.versions = VersionOrder.of(run);
-        this.byStore = history.operations().stream()
-                        .anyMatch(o -> o.ok() && !o.version().equals(Version.NONE))
-                && Replay.explains(history);
+        this.byStore = Dependencies.isByStore(run);
     }
 
     /** Uses only the answers to clients, and no versions. */
@@ -120,8 +118,8 @@ final class DependenciesBuilder {
         Set<Integer> impossible =
                 byStore ? new LinkedHashSet<>() : UnknownSwaps.impossible(history);
         for (Operation operation : history.operations()) {
-            boolean never =
-                    operation.outcome() == Outcome.FAIL || impossible.contains(operation.id());
+            boolean never = operation.outcome() == Outcome.FAIL
+                    || (!impossible.isEmpty() && impossible.contains(operation.id()));
             if (never || operation.command().locks() || (!operation.ok() && operation.isRead())) {
                 if (never && Effect.of(operation) != null) {
                     number(operation.command().key());

@@ -50,7 +50,7 @@ final class InvocationTimes {
                             unused -> new ArrayList<>())
                     .add(Objects.requireNonNull(lastOfClient.get(completed.client())));
         }
-        if (completed.outcome().equals(Outcome.OK.text())) {
+        if (!completed.command().readsOnly() && completed.outcome().equals(Outcome.OK.text())) {
             lastOfRequest.computeIfPresent(
                     new Request(completed.client(), completed.command()),
                     (request, call) -> new Call(call.invokedNanos, completed.atNanos()));

@@ -82,7 +82,7 @@ public final class Propagation {
         this.on = on;
         Writers writers = on.writers();
         this.ambiguous = ambiguous;
-        this.answers = new Answers(on, ambiguous);
+        this.answers = ambiguous == null ? on.answers() : new Answers(on, ambiguous);
         this.predecessors = new Predecessors(on, rule, answers);
         this.slots = new int[on.size()];
         this.due = new Due[writers.slots() + on.size()];

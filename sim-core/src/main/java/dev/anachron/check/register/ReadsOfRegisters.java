@@ -12,6 +12,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** Judges each read of each register separately. Objects that are not registers are skipped. */
@@ -32,13 +33,17 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
 
     @Override
     public final boolean concerns(History history) {
-        return history.byKey().values().stream().anyMatch(ofKey -> Register.is(ofKey.operations()));
+        return hasRegister(history.byKey().values());
+    }
+
+    private static boolean hasRegister(Collection<History> objects) {
+        return objects.stream().anyMatch(object -> Register.is(object.operations()));
     }
 
     @Override
     public final Verdict check(Dossier run) {
         History history = run.history();
-        if (!history.operations().isEmpty() && !concerns(history)) {
+        if (!history.operations().isEmpty() && !hasRegister(run.byObject())) {
             return NOT_JUDGED;
         }
         long judged = 0;

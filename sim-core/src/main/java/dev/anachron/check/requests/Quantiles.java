@@ -57,6 +57,30 @@ public final class Quantiles {
         this.answers = answers;
     }
 
+    /** Its samples and these, without sorting its own again. */
+    Quantiles plus(List<Sample> samples) {
+        if (samples.isEmpty()) {
+            return this;
+        }
+        Quantiles other = new Quantiles(samples);
+        long[] merged = new long[nanos.length + other.nanos.length];
+        int own = 0;
+        int added = 0;
+        for (int at = 0; at < merged.length; at++) {
+            boolean ownFirst = added == other.nanos.length
+                    || (own < nanos.length && ranksBefore(own, other, added));
+            merged[at] = ownFirst ? nanos[own++] : other.nanos[added++];
+        }
+        return new Quantiles(merged, answers + other.answers);
+    }
+
+    private boolean ranksBefore(int rank, Quantiles other, int otherRank) {
+        boolean answered = rank < answers;
+        return answered == (otherRank < other.answers)
+                ? nanos[rank] <= other.nanos[otherRank]
+                : answered;
+    }
+
     /** Its answers, and these waits without one. */
     public Quantiles with(LongStream waitsNanos) {
         return new Quantiles(

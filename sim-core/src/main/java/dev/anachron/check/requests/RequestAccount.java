@@ -46,17 +46,18 @@ public record RequestAccount(
 
     private static final double FAR_LONGER = 1.5;
 
-    private static final Question<Long> OVERDUE_NANOS = RequestAccount::overdueNanos;
+    private static final Dossier.Retained<Long> OVERDUE_NANOS = RequestAccount::overdueNanos;
+
+    /** Then kinds and measures divide the requests in the same way, and share their accounts. */
+    private static final Dossier.Retained<Boolean> ONLY_READS_AND_WRITES =
+            RequestAccount::hasOnlyReadsAndWrites;
 
     /** @param clients the name of a client, group or region; empty for all */
-    private record ByKind(String clients) implements Question<List<RequestAccount>> {
+    private record OfKind(OperationKind kind, String clients)
+            implements Dossier.Retained<RequestAccount> {
         @Override
-        public List<RequestAccount> answer(Dossier run) {
-            return Stream.of(OperationKind.values())
-                    .map(kind ->
-                            count(run, kind, command -> OperationKind.of(command) == kind, clients))
-                    .filter(one -> one.due.count() + one.pending > 0)
-                    .toList();
+        public RequestAccount answer(Dossier run) {
+            return count(run, kind, command -> OperationKind.of(command) == kind, clients);
         }
     }
 
@@ -64,11 +65,15 @@ public record RequestAccount(
             implements Question<RequestAccount> {
         @Override
         public RequestAccount answer(Dossier run) {
-            return count(
-                    run,
-                    reads ? OperationKind.READ : OperationKind.WRITE,
-                    command -> !command.locks() && (command instanceof Command.Read) == reads,
-                    clients);
+            OperationKind kind = reads ? OperationKind.READ : OperationKind.WRITE;
+            return run.answer(ONLY_READS_AND_WRITES)
+                    ? run.answer(new OfKind(kind, clients))
+                    : count(
+                            run,
+                            kind,
+                            command ->
+                                    !command.locks() && (command instanceof Command.Read) == reads,
+                            clients);
         }
     }
 
@@ -79,7 +84,12 @@ public record RequestAccount(
 
     /** One for each kind that a client, group or region offered; the empty name means all. */
     public static List<RequestAccount> of(Dossier run, String clients) {
-        return run.answer(new ByKind(clients));
+        return (run.answer(ONLY_READS_AND_WRITES)
+                        ? Stream.of(OperationKind.READ, OperationKind.WRITE)
+                        : Stream.of(OperationKind.values()))
+                .map(kind -> run.answer(new OfKind(kind, clients)))
+                .filter(one -> one.offered() > 0)
+                .toList();
     }
 
     /** As measures divide them: plain reads, or all other operations except those on locks. */
@@ -90,6 +100,24 @@ public record RequestAccount(
     /** That of the reads; empty if there were none. */
     public static Optional<RequestAccount> ofReads(Dossier run) {
         return of(run).stream().filter(one -> one.kind == OperationKind.READ).findFirst();
+    }
+
+    private static boolean hasOnlyReadsAndWrites(Dossier run) {
+        for (Operation one : run.history().operations()) {
+            if (!isReadOrWrite(one.command())) {
+                return false;
+            }
+        }
+        for (LoadCounts.Skipped one : run.load().skipped()) {
+            if (!isReadOrWrite(one.command())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isReadOrWrite(Command command) {
+        return command instanceof Command.Read || OperationKind.of(command) == OperationKind.WRITE;
     }
 
     private static RequestAccount count(
@@ -103,10 +131,10 @@ public record RequestAccount(
         List<Sample> samples = new ArrayList<>();
         List<Operation> open = new ArrayList<>();
         for (Operation one : run.history().operations()) {
-            if (!commands.test(one.command())
+            if (!clients.test(one.client())
+                    || !commands.test(one.command())
                     || one.process() == Operation.BEFORE_ALL
-                    || !load.measuring().window().contains(Math.max(0, one.invokedNanos()))
-                    || !clients.test(one.client())) {
+                    || !load.measuring().window().contains(Math.max(0, one.invokedNanos()))) {
                 continue;
             }
             if (isPending(one, run)) {
@@ -123,12 +151,13 @@ public record RequestAccount(
                 (one.outcome() == Outcome.INFO ? abandoned : refused).add(one);
             }
         }
-        List<Operation> overdue = overdue(open, answered, samples.size(), run);
-        overdue.forEach(one -> samples.add(sample(one, run)));
+        Quantiles ended = new Quantiles(samples);
+        List<Operation> overdue = overdue(open, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);
         int pending = open.size() - overdue.size();
-        Quantiles sent = new Quantiles(samples);
-        boolean skipped = samples.addAll(SkippedRequests.estimates(run, commands, clients));
+        Quantiles sent =
+                ended.plus(overdue.stream().map(one -> sample(one, run)).toList());
+
         return new RequestAccount(
                 kind,
                 answered,
@@ -137,17 +166,16 @@ public record RequestAccount(
                 refused,
                 pending,
                 sent,
-                skipped ? new Quantiles(samples) : sent);
+                sent.plus(SkippedRequests.estimates(run, commands, clients)));
     }
 
     /** The open operations that waited far longer than any answer of their kind took; all of them if they are a growing backlog. */
     private static List<Operation> overdue(
-            List<Operation> open, List<Operation> answered, int ended, Dossier run) {
-        if (open.isEmpty() || answered.size() < FEWEST) {
+            List<Operation> open, Quantiles took, int ended, Dossier run) {
+        if (open.isEmpty() || took.count() < FEWEST) {
             return List.of();
         }
-        Quantiles took =
-                new Quantiles(answered.stream().map(one -> sample(one, run)).toList());
+
         boolean backlog = open.size() > FEWEST
                 && MANY_PENDING_ONE_IN * open.size() >= ended + open.size()
                 && waitNanos(open.get(0), run.endNanos())
@@ -172,15 +200,17 @@ public record RequestAccount(
 
     /** An open operation is overdue if it has waited longer than all others, or for a second and longer than 99 % of them. */
     private static long overdueNanos(Dossier run) {
-        Quantiles ended = new Quantiles(run.history().operations().stream()
-                .filter(one -> one.returnedNanos() != SimTime.NEVER)
-                .map(one -> Sample.of(one.latencyNanos()))
-                .toList());
-        return ended.count() == 0
-                ? 0
-                : Math.min(
-                        ended.max().nanos(),
-                        Math.max(SimTime.SECOND, ended.p99().nanos()));
+        List<Sample> ended = new ArrayList<>();
+        long longestNanos = 0;
+        for (Operation one : run.history().operations()) {
+            if (one.returnedNanos() != SimTime.NEVER) {
+                ended.add(Sample.of(one.latencyNanos()));
+                longestNanos = Math.max(longestNanos, one.latencyNanos());
+            }
+        }
+        return longestNanos <= SimTime.SECOND
+                ? longestNanos
+                : Math.max(SimTime.SECOND, new Quantiles(ended).p99().nanos());
     }
 
     /** How long its client waited for it. */

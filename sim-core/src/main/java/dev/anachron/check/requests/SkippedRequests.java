@@ -46,9 +46,12 @@ final class SkippedRequests {
     private static List<Operation> examples(
             NodeId client, Predicate<Command> commands, Dossier run) {
         List<Operation> all = run.byClient().getOrDefault(client, List.of());
-        List<Operation> alike = all.stream()
-                .filter(one -> commands.test(one.command()) && !RequestAccount.isPending(one, run))
-                .toList();
+        List<Operation> alike = new ArrayList<>();
+        for (Operation one : all) {
+            if (commands.test(one.command()) && !RequestAccount.isPending(one, run)) {
+                alike.add(one);
+            }
+        }
         return alike.isEmpty() ? all : alike;
     }
 

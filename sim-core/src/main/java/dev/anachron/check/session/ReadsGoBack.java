@@ -79,12 +79,14 @@ final class ReadsGoBack {
             Version seen = seen(operation, known, order);
             if (operation.isRead()) {
                 reads++;
-                tested |= known.stream().anyMatch(o -> !o.version().equals(Version.NONE));
-                known.stream()
-                        .filter(newer -> order.precedes(seen, newer.version()))
-                        .filter(newer -> !Effect.remains(newer.from(), operation))
-                        .findFirst()
-                        .ifPresent(newer -> found.add(new Back(newer.from(), operation)));
+                for (Known newer : known) {
+                    tested |= !newer.version().equals(Version.NONE);
+                    if (order.precedes(seen, newer.version())
+                            && !Effect.remains(newer.from(), operation)) {
+                        found.add(new Back(newer.from(), operation));
+                        break;
+                    }
+                }
             }
             if (teaches.test(operation)) {
                 learn(new Known(operation, seen), known, order);
@@ -162,12 +164,14 @@ final class ReadsGoBack {
         if (!fresh.from().isRead()) {
             known.removeIf(o -> order.precedes(fresh.version(), o.version()));
         }
-        if (known.stream()
-                .noneMatch(o -> o.version().equals(fresh.version())
-                        || order.precedes(fresh.version(), o.version()))) {
-            known.removeIf(o -> order.precedes(o.version(), fresh.version()));
-            known.add(fresh);
+        for (Known other : known) {
+            if (other.version().equals(fresh.version())
+                    || order.precedes(fresh.version(), other.version())) {
+                return;
+            }
         }
+        known.removeIf(o -> order.precedes(o.version(), fresh.version()));
+        known.add(fresh);
     }
 
     /**

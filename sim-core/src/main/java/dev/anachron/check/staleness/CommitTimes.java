@@ -7,7 +7,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.order.ByVersion;
 import dev.anachron.check.order.Effect;
@@ -65,7 +64,7 @@ public final class CommitTimes {
         }
     }
 
-    private static final Question<CommitTimes> QUESTION = CommitTimes::new;
+    private static final Dossier.Retained<CommitTimes> QUESTION = CommitTimes::new;
 
     private static final Line NOTHING = new Line(List.of(), true);
 
@@ -329,9 +328,12 @@ public final class CommitTimes {
         WriteOrder.Write seen = order.find(version);
         long sinceNanos = seen == null ? 0 : seen.beganNanos();
         int from = firstIndex(commits, commit -> commit.atNanos() >= sinceNanos);
-        int to = firstIndex(commits, commit -> commit.atNanos() >= beforeNanos);
-        return commits.subList(Math.min(from, to), to).stream()
-                .filter(commit -> order.precedes(version, commit.entry()))
-                .toList();
+        List<Commit> missed = new ArrayList<>();
+        for (int at = from; at < commits.size() && commits.get(at).atNanos() < beforeNanos; at++) {
+            if (order.precedes(version, commits.get(at).entry())) {
+                missed.add(commits.get(at));
+            }
+        }
+        return missed;
     }
 }

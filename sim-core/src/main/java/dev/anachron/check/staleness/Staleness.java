@@ -5,7 +5,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Silence;
 import dev.anachron.check.observed.ObservedRead;
 import dev.anachron.check.observed.ObservedStaleness;
@@ -28,7 +27,7 @@ import java.util.function.Predicate;
  * acknowledged, so a stale read need not break linearizability.
  */
 public final class Staleness {
-    private static final Question<List<ReadStaleness>> QUESTION = Staleness::find;
+    private static final Dossier.Retained<List<ReadStaleness>> QUESTION = Staleness::find;
 
     private Staleness() {}
 

@@ -25,6 +25,10 @@ public final class Timers {
     /** More belong to an overloaded node, and are too costly to search after every handler. */
     private static final int SEARCHED_AT_MOST = 768;
 
+    private static final Comparator<Timeout> BY_LENGTH = Comparator.comparingLong(
+                    Timeout::lengthNanos)
+            .thenComparingLong(one -> -one.generation);
+
     private final Party party;
     private final SimClock clock;
     private final EventLoop loop;
@@ -219,10 +223,14 @@ public final class Timers {
         if (timeouts.size() > SEARCHED_AT_MOST) {
             return null;
         }
-        return timeouts.values().stream()
-                .filter(one -> one.armed && one.timer.isTraced())
-                .max(Comparator.comparingLong(Timeout::lengthNanos)
-                        .thenComparingLong(one -> -one.generation))
-                .orElse(null);
+        Timeout longest = null;
+        for (Timeout one : timeouts.values()) {
+            if (one.armed
+                    && one.timer.isTraced()
+                    && (longest == null || BY_LENGTH.compare(one, longest) > 0)) {
+                longest = one;
+            }
+        }
+        return longest;
     }
 }

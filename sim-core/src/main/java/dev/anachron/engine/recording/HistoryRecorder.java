@@ -81,6 +81,8 @@ public final class HistoryRecorder implements OperationLog {
     }
 
     public History finish(Circumstances circumstances) {
+        // Checkers pass over the operations dozens of times, and copies lie side by side in memory.
+        operations.replaceAll(operation -> operation.numbered(operation.id()));
         return new History(operations, circumstances);
     }
 

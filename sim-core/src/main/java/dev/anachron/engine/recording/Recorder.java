@@ -28,10 +28,12 @@ import dev.anachron.trace.Events;
 import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.LeaderEvents;
+import dev.anachron.trace.PrefixHash;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.WaitingRequests;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,16 +59,19 @@ public final class Recorder {
     private static final int CLOCK = 12;
 
     private static final int PARTY_BITS = 28;
+    private static final int EVENTS_PER_PREFIX = 1 << 16;
 
     public final FaultCounters faults = new FaultCounters();
     public final RequestCopies copies = new RequestCopies();
     public final LoadMeter load;
     public final StormDetector storms;
+    public final List<PrefixHash> prefixHashes = new ArrayList<>();
 
     private final Setup setup;
     private final EventLoop loop;
     private @Nullable StepMonitor steps;
     private int parties;
+    private int untilPrefix = EVENTS_PER_PREFIX;
     private final boolean digesting;
     /** The sink for insights, and the one for all events. */
     private final @Nullable TraceSink insights;
@@ -144,6 +149,10 @@ public final class Recorder {
     /** Returns the time of the event that is being recorded, and keeps it as the last. */
     private long timestamp() {
         lastNanos = loop.nowNanos();
+        if (digesting && --untilPrefix == 0) {
+            untilPrefix = EVENTS_PER_PREFIX;
+            prefixHashes.add(new PrefixHash(lastNanos, digest.soFar()));
+        }
         return lastNanos;
     }
 

@@ -185,6 +185,8 @@ record Cell(List<Sibling> siblings) implements Described {
             return;
         }
         siblings.get(0).describe(to);
-        siblings.stream().skip(1).forEach(sibling -> to.word("|").value(sibling));
+        for (int i = 1; i < siblings.size(); i++) {
+            to.word("|").value(siblings.get(i));
+        }
     }
 }

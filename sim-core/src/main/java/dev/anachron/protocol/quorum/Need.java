@@ -43,11 +43,17 @@ record Need(List<Share> shares) {
 
     /** The given nodes whose answers count. */
     List<NodeId> whoCount(List<NodeId> nodes) {
-        return nodes.stream().filter(this::counts).toList();
+        List<NodeId> counting = new ArrayList<>(nodes);
+        return counting.removeIf(node -> !counts(node)) ? List.copyOf(counting) : nodes;
     }
 
     private boolean counts(NodeId node) {
-        return shares.stream().anyMatch(share -> share.among().contains(node));
+        for (Share share : shares) {
+            if (share.among().contains(node)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The first of the given nodes that are a quorum. */

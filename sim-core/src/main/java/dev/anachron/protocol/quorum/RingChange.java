@@ -64,7 +64,7 @@ final class RingChange {
     /** The replicas that a write is sent to. */
     List<NodeId> writers(String key) {
         List<NodeId> old = before.replicasOf(key);
-        return !reached(0)
+        return before == after || !reached(0)
                 ? old
                 : reached(3)
                         ? after.replicasOf(key)

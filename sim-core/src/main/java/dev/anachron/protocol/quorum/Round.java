@@ -5,6 +5,7 @@ import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,10 +158,9 @@ final class Round implements Described {
 
     /** The version of each answer, for judges. */
     List<Fact.Served.Heard> heard() {
-        return cells.entrySet().stream()
-                .map(cell ->
-                        new Fact.Served.Heard(cell.getKey(), cell.getValue().version()))
-                .toList();
+        List<Fact.Served.Heard> heard = new ArrayList<>(cells.size());
+        cells.forEach((node, cell) -> heard.add(new Fact.Served.Heard(node, cell.version())));
+        return List.copyOf(heard);
     }
 
     private record Told(List<NodeId> nodes, List<Cell> cells) implements Described {

@@ -57,9 +57,10 @@ public final class RegisterWorkload implements Workload {
             RegisterWorkload::new);
 
     private static final long READABLE_CLIENTS = 100;
-    /** The names of the first registers, which all clients share. */
-    private static final List<String> NAMES =
-            LongStream.range(0, 64).mapToObj(RegisterWorkload::keyName).toList();
+    /** The reads of the first registers. Operations share them and their keys, so checkers find these in the processor's cache. */
+    private static final List<Command.Read> READS = LongStream.range(0, 1000)
+            .mapToObj(index -> new Command.Read(keyName(index)))
+            .toList();
 
     private static final long CLIENTS_AT_MOST = 1_000_000;
 
@@ -91,11 +92,12 @@ public final class RegisterWorkload implements Workload {
 
     @Override
     public Command next(RandomStream random) {
-        String key =
-                key(popularity == null ? random.nextLong(keys) : popularity.sample(random) - 1);
+        long index = popularity == null ? random.nextLong(keys) : popularity.sample(random) - 1;
+        Command.Read read = read(index);
         if (random.chance(readShare)) {
-            return new Command.Read(key);
+            return read;
         }
+        String key = read.key();
         if (deleteShare > 0 && random.chance(deleteShare)) {
             return new Command.Delete(key);
         }
@@ -152,8 +154,8 @@ public final class RegisterWorkload implements Workload {
                 : (written * CLIENTS_AT_MOST + client) * READABLE_CLIENTS;
     }
 
-    private static String key(long index) {
-        return index < NAMES.size() ? NAMES.get((int) index) : keyName(index);
+    private static Command.Read read(long index) {
+        return index < READS.size() ? READS.get((int) index) : new Command.Read(keyName(index));
     }
 
     /** {@code x}, {@code y}, {@code z}, then {@code k4}, {@code k5}, … */

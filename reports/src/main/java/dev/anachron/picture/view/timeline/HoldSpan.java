@@ -4,11 +4,12 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.lock.Holds;
 import dev.anachron.check.lock.Holds.Hold;
 import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A time in which a client had a lock, according to the lock service.
@@ -23,12 +24,14 @@ public record HoldSpan(String lock, NodeId client, long token, TimeSpan span, bo
     /** All of these times in the run, in the order of their beginnings. */
     public static List<HoldSpan> of(Trace trace, long endNanos) {
         Holds holds = new Holds();
-        return trace
-                .of(Noted.class)
-                .map(holds::take)
-                .filter(Objects::nonNull)
-                .toList()
-                .stream() // only now are all ends known
+        List<Hold> given = new ArrayList<>();
+        for (Noted noted : trace.events().noted(Fact.Lease.class)) {
+            Hold hold = holds.take(noted);
+            if (hold != null) {
+                given.add(hold);
+            }
+        }
+        return given.stream() // only now are all ends known
                 .map(hold -> of(hold, endNanos))
                 .toList();
     }

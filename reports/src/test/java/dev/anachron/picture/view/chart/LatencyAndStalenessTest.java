@@ -115,7 +115,8 @@ class LatencyAndStalenessTest {
                         CheckedSteps.NONE,
                         load,
                         List.of(),
-                        new TreeSet<>()));
+                        new TreeSet<>(),
+                        List.of()));
         return new Judged(
                 new Scenario.Variant(name, "", List.of(), setup, List.of()),
                 new Run(

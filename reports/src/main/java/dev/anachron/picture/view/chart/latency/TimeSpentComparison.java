@@ -24,12 +24,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -177,8 +177,8 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                     new Row(judged.variant().name(), account.kind(), omitted),
                     operations(account, tail));
         }
-        Map<Integer, Long> invokedNanos = new TreeMap<>();
-        Map<Integer, Row> rowOf = new TreeMap<>();
+        Map<Integer, Long> invokedNanos = new HashMap<>();
+        Map<Integer, Row> rowOf = new HashMap<>();
         groups.forEach((row, operations) -> operations.forEach(one -> {
             invokedNanos.put(one.id(), one.invokedNanos());
             rowOf.put(one.id(), row);

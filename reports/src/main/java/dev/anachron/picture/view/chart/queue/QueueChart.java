@@ -3,6 +3,7 @@ package dev.anachron.picture.view.chart.queue;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.LongestQueue;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -70,7 +71,7 @@ public final class QueueChart extends AbstractChart implements Chart {
     private record Queues(Windows windows) implements Dossier.Question<List<Queue>> {
         @Override
         public List<Queue> answer(Dossier run) {
-            return queues(run, windows);
+            return LongestQueue.of(run) > SHORT ? queues(run, windows) : List.of();
         }
     }
 

@@ -1,0 +1,73 @@
+package dev.anachron.result;
+
+import dev.anachron.result.FolderRule.Replaceable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ForkJoinTask;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A result folder whose first files are written while the others are still being made. Unless it is finished, nothing of it stays. */
+public final class ResultDraft implements AutoCloseable {
+    private final Path folder;
+    private final Replaceable ours;
+    private final FreshFolder fresh;
+    private final Set<String> paths = new TreeSet<>();
+    private final List<Started> started = new ArrayList<>();
+
+    /** Why it could not begin. This is told at the end, so that the verdicts come first. */
+    private @Nullable IOException failure;
+
+    private record Started(FileQueue queue, ForkJoinTask<?> task) {}
+
+    ResultDraft(Path folder, Replaceable ours) throws CannotWriteException {
+        this.folder = folder;
+        this.ours = ours;
+        this.fresh = new FreshFolder(ResultFolder.resolved(folder));
+        try {
+            fresh.begin();
+        } catch (IOException e) {
+            failure = e;
+        }
+    }
+
+    /** Lets other processors write those of the files that it does not have yet. A failure shows at the end. */
+    public void start(SortedMap<String, Content> files) {
+        SortedMap<String, Content> further = new TreeMap<>(files);
+        further.keySet().removeIf(path -> !paths.add(path));
+        FileQueue queue = new FileQueue(further, fresh);
+        started.add(new Started(queue, ForkJoinTask.adapt(queue::write).fork()));
+    }
+
+    /** Makes and writes the last files, waits for the others, and replaces the folder. */
+    public void finish(Supplier<SortedMap<String, Content>> last) throws CannotWriteException {
+        FolderRule.check(folder, ResultFolder.KIND, ours);
+        if (failure != null) {
+            throw new CannotWriteException(folder, failure);
+        }
+        try {
+            new FileQueue(last.get(), fresh).write();
+            started.forEach(one -> one.queue.drain());
+            started.forEach(one -> one.task.join());
+            // Another run may have written the folder in the meantime.
+            fresh.swap(FolderRule.of(ResultFolder.resolved(folder), ours));
+        } catch (IOException e) {
+            throw new CannotWriteException(folder, e);
+        } catch (UncheckedIOException e) {
+            throw new CannotWriteException(folder, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    @Override
+    public void close() {
+        fresh.close();
+    }
+}
