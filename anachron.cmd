@@ -32,6 +32,7 @@ rmdir /s /q "%WORK%\classes\catalogue" "%WORK%\classes\dev\anachron\manual" 2>nu
 pushd "%HOME_DIR%"
 set "CALLER_JAVA_HOME=%JAVA_HOME%"
 set "JAVA_HOME=%JAVA_DIR%"
+call :options
 call mvn -q -B -ntp -Plauncher package >"%LOG%" 2>&1
 set "BUILT=%ERRORLEVEL%"
 set "JAVA_HOME=%CALLER_JAVA_HOME%"
@@ -83,11 +84,12 @@ if "%~1"=="--lesson" set "LESSON=--lesson"
 shift
 if not "%~1"=="" goto argument
 type nul >"%TRIED%"
-echo anachron: the result is there. Building the engine with which the page runs scenarios itself (once, for some minutes; Ctrl+C leaves the page as it is)... 1>&2
+echo anachron: the result is there. Building the engine with which the page runs scenarios itself (once; Ctrl+C leaves the page as it is)... 1>&2
 set "LOG=%HOME_DIR%target\launcher-engine.log"
 pushd "%HOME_DIR%"
 set "JAVA_HOME=%JAVA_DIR%"
-call mvn -q -B -ntp -Plauncher,engine -Danachron.without-javascript -pl scenarios/browser -am process-classes >"%LOG%" 2>&1
+call :options
+call mvn -q -B -ntp -Plauncher "-Danachron.built=%JAR%" -Danachron.without-javascript -f scenarios\browser\pom.xml process-classes >"%LOG%" 2>&1
 popd
 if not exist "%ENGINE%" (
     echo anachron: the engine could not be built, so the page only shows; see "%LOG%" 1>&2
@@ -97,4 +99,12 @@ call "%LAUNCHER%" report "%RESULT_DIR%" --out "%NOTE%.html" %LESSON% >nul
 if errorlevel 1 exit /b 0
 move /y "%NOTE%.html" "%PAGE%" >nul
 echo anachron: the page now runs scenarios: "%PAGE%" 1>&2
+exit /b 0
+
+rem Java refuses these options if its user has chosen another collector.
+:options
+if defined MAVEN_OPTS exit /b 0
+set "MAVEN_OPTS=-XX:+UseParallelGC -XX:MaxTenuringThreshold=1"
+call mvn -v >nul 2>nul
+if errorlevel 1 set "MAVEN_OPTS="
 exit /b 0

@@ -38,7 +38,8 @@
 
     <build.folder>target</build.folder>
     <!-- When the jars with sources and Javadoc are made. -->
-    <documents.phase>package</documents.phase>
+    <sources.phase>package</sources.phase>
+    <javadoc.phase>install</javadoc.phase>
     <!-- Only the modules that set this to false go to a repository. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- When the format and the types of scripts are checked. -->
@@ -47,6 +48,8 @@
     <test.java>-XX:+UseSerialGC -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -Djava.awt.headless=true -Dfile.encoding=UTF-8</test.java>
     <!-- Short tests end before that compiler pays at all. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.compiler>
+    <!-- So do most slow ones; .ci/run empties this for the long ones. -->
+    <slow.compiler>${test.compiler}</slow.compiler>
     <!-- `mvn test` runs the tests without a tag, and `verify` then all that are not omitted. CONTRIBUTING.md has the tags. -->
     <tags.quick>none()</tags.quick>
     <tags.omitted>package,long</tags.omitted>
@@ -374,7 +377,7 @@
           <executions>
             <execution>
               <id>sources</id>
-              <phase>${documents.phase}</phase>
+              <phase>${sources.phase}</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -390,7 +393,7 @@
           <executions>
             <execution>
               <id>javadoc</id>
-              <phase>${documents.phase}</phase>
+              <phase>${javadoc.phase}</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -409,6 +412,20 @@
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.2.0</version>
+          <!-- The default execution would come before Javadoc, which only an installed library needs. -->
+          <executions>
+            <execution>
+              <id>default-install</id>
+              <phase>none</phase>
+            </execution>
+            <execution>
+              <id>after-javadoc</id>
+              <phase>install</phase>
+              <goals>
+                <goal>install</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
@@ -473,6 +490,7 @@
               </goals>
               <configuration>
                 <groups>any()</groups>
+                <argLine>${test.java} ${slow.compiler}</argLine>
               </configuration>
             </execution>
           </executions>
@@ -643,7 +661,7 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <!-- Forked, so that Error Prone gets its exports without a .mvn folder. -->
+                <!-- Forked, so that Error Prone gets its exports. -->
                 <fork>true</fork>
                 <!-- The javac of the JDK that Maven runs on, whatever else is installed. -->
                 <executable>${java.home}/bin/javac</executable>
@@ -707,7 +725,8 @@
       <properties>
         <build.folder>target/launcher</build.folder>
         <flatten.phase>none</flatten.phase>
-        <documents.phase>none</documents.phase>
+        <sources.phase>none</sources.phase>
+        <javadoc.phase>none</javadoc.phase>
       </properties>
       <build>
         <plugins>

@@ -55,6 +55,9 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+      </plugin>
       <!-- The modules of D3 that pages hold; without what they depend on, which is named here, too. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

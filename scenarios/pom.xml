@@ -171,6 +171,9 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+      </plugin>
       <!-- Everything in one runnable file, beside the plain jar: target/anachron.jar. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
@@ -259,6 +262,7 @@
             </goals>
             <configuration>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>src/build/Commit.java</argument>
                 <argument>${project.build.outputDirectory}/dev/anachron/run/commit.txt</argument>
               </arguments>

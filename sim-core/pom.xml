@@ -16,6 +16,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- Its slow tests are tight loops, for which the optimising compiler pays. -->
+    <slow.compiler/>
   </properties>
 
   <dependencies>
@@ -44,6 +46,9 @@
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
       </plugin>
       <!-- No source of nondeterminism: the list says what is forbidden and what to use instead. -->
       <plugin>

@@ -15,12 +15,12 @@
   <name>Anachron: the simulator for web browsers</name>
   <description>Compiles the simulator to WebAssembly, so that a report can run scenarios itself.</description>
 
+  <properties>
+    <teavm.level>ADVANCED</teavm.level>
+    <lzma.preset>9</lzma.preset>
+  </properties>
+
   <dependencies>
-    <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-scenarios</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-core</artifactId>
@@ -59,7 +59,7 @@
           <configuration>
             <mainClass>dev.anachron.browser.Answers</mainClass>
             <targetDirectory>${project.build.directory}/engine</targetDirectory>
-            <optimizationLevel>ADVANCED</optimizationLevel>
+            <optimizationLevel>${teavm.level}</optimizationLevel>
             <minifying>true</minifying>
             <strict>true</strict>
             <shortFileNames>true</shortFileNames>
@@ -111,6 +111,7 @@
                 <argument>src/build/Pack.java</argument>
                 <argument>${project.build.directory}/engine/engine.wasm</argument>
                 <argument>${project.basedir}/../target/engine.wasm.lzma</argument>
+                <argument>${lzma.preset}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -120,6 +121,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>from-modules</id>
+      <activation>
+        <property>
+          <name>!anachron.built</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.anachron</groupId>
+          <artifactId>anachron-scenarios</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+
+    <!-- The launcher's user is waiting, so this takes the jar that is built already, and optimises less. -->
+    <profile>
+      <id>from-jar</id>
+      <activation>
+        <property>
+          <name>anachron.built</name>
+        </property>
+      </activation>
+      <properties>
+        <teavm.level>SIMPLE</teavm.level>
+        <teavm.fastGlobalAnalysis>true</teavm.fastGlobalAnalysis>
+        <lzma.preset>2</lzma.preset>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>dev.anachron</groupId>
+          <artifactId>anachron-runnable</artifactId>
+          <version>${project.version}</version>
+          <scope>system</scope>
+          <systemPath>${anachron.built}</systemPath>
+        </dependency>
+      </dependencies>
+    </profile>
+
     <!-- For browsers without WebAssembly GC, and for the tests: scenarios/target/engine.js.lzma. -->
     <profile>
       <id>javascript</id>
@@ -163,6 +204,7 @@
                     <argument>src/build/Pack.java</argument>
                     <argument>${project.build.directory}/engine/engine.js</argument>
                     <argument>${project.basedir}/../target/engine.js.lzma</argument>
+                    <argument>${lzma.preset}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -5,7 +5,7 @@ import java.nio.file.StandardCopyOption;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.LZMAOutputStream;
 
-/** Packs a file with LZMA: {@code java Pack.java FROM TO}. The target is there whole or not at all. */
+/** Packs a file with LZMA: {@code java Pack.java FROM TO PRESET}. The target is there whole or not at all. */
 final class Pack {
     private static final int WINDOW = 1 << 22;
 
@@ -14,7 +14,7 @@ final class Pack {
         Path to = Path.of(args[1]).toAbsolutePath().normalize();
         Files.createDirectories(to.getParent());
         Path fresh = to.resolveSibling(to.getFileName() + ".new");
-        LZMA2Options options = new LZMA2Options(LZMA2Options.PRESET_MAX);
+        LZMA2Options options = new LZMA2Options(Integer.parseInt(args[2]));
         options.setDictSize(WINDOW);
         options.setLcLp(3, 0);
         options.setPb(0);

@@ -37,51 +37,6 @@ public record VariantRow(
 
     static final Badge NOT_CHECKED = Badge.open("not checked");
 
-    /** A row without a distinction. */
-    public VariantRow(
-            String anchor,
-            String name,
-            String story,
-            List<String> changes,
-            List<String> vacuous,
-            Badge promises,
-            Badge linearizable,
-            Badge asked,
-            String staleReads,
-            String readMedian,
-            String readTail,
-            String writeTail,
-            String availability,
-            String longestWait,
-            String elections,
-            Badge safety,
-            List<Expected> expectations,
-            VariantHeadline mark,
-            TransactionCost transactions) {
-        this(
-                anchor,
-                name,
-                story,
-                changes,
-                vacuous,
-                promises,
-                linearizable,
-                asked,
-                staleReads,
-                readMedian,
-                readTail,
-                writeTail,
-                availability,
-                longestWait,
-                elections,
-                safety,
-                expectations,
-                mark,
-                transactions,
-                Distinction.NONE,
-                VendorDepartures.NONE);
-    }
-
     /**
      * An expectation and its result.
      *

@@ -65,11 +65,6 @@ public record Blame(
         return new Blame(promise, suspects, enough, without, otherwise, runs, complete, found);
     }
 
-    /** The index of a suspect among the run's faults. */
-    public int report(int suspect) {
-        return suspects.get(suspect).report();
-    }
-
     /** Whether one of the smallest sets contains the fault, or the others would prevent the violation. */
     public boolean needs(int suspect) {
         return Stream.concat(enough.stream(), needsNone() ? without.stream() : Stream.of())

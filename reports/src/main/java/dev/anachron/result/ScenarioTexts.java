@@ -7,13 +7,8 @@ import java.util.Map;
  *
  * @param whole the scenario with all variants that ran
  * @param variants each variant as a scenario of its own, by name
- * @param request the data with which the page runs the scenario itself, as JSON; empty if it cannot
  */
-public record ScenarioTexts(String whole, Map<String, String> variants, String request) {
-    /** For a page that cannot run the scenario. */
-    public ScenarioTexts(String whole, Map<String, String> variants) {
-        this(whole, variants, "");
-    }
+public record ScenarioTexts(String whole, Map<String, String> variants) {
 
     /** The scenario of one variant. */
     public String variant(String name) {

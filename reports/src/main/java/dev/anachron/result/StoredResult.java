@@ -55,10 +55,6 @@ public record StoredResult(
             SortedMap<String, String> verdicts,
             SortedSet<String> untested,
             SortedMap<String, String> numbers) {
-        /** A variant whose promises were all tested, without expectations about numbers. */
-        public Variant(String name, String traceHash, SortedMap<String, String> verdicts) {
-            this(name, traceHash, verdicts, new TreeSet<>(), new TreeMap<>());
-        }
 
         /**
          * The verdicts in words, for a comparison with another variant. A promise that is untested

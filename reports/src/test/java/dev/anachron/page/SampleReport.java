@@ -22,12 +22,14 @@ import dev.anachron.network.Topology;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.SampleFaults;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
@@ -289,8 +291,8 @@ final class SampleReport {
 
         void fault() {
             String what = "partition n1 c1 | n2 n3 c2";
-            events.add(new TraceEvent.FaultChanged(CUT, 0, true, what));
-            events.add(new TraceEvent.FaultChanged(HEALED, 0, false, what));
+            events.add(SampleFaults.fault(CUT, 0, true, what));
+            events.add(SampleFaults.fault(HEALED, 0, false, what));
         }
 
         void heartbeats() {
@@ -307,7 +309,14 @@ final class SampleReport {
             boolean cut = at >= CUT && at < HEALED && (from.equals(N1) || to.equals(N1));
             events.add(
                     cut
-                            ? new TraceEvent.Dropped(at, events.size(), from, to, beat, "partition")
+                            ? new TraceEvent.Dropped(
+                                    at,
+                                    events.size(),
+                                    from,
+                                    to,
+                                    beat,
+                                    "partition",
+                                    new Disturbance(Disturbance.Effect.LOST, TraceEvent.NO_FAULT))
                             : new TraceEvent.Delivered(
                                     at + SimTime.millis(2),
                                     at + SimTime.millis(2),
@@ -354,15 +363,16 @@ final class SampleReport {
 
         Trace trace(String name) {
             for (Operation o : operations()) {
-                events.add(
-                        new TraceEvent.Invoked(o.invokedNanos(), o.id(), o.client(), o.command()));
+                events.add(new TraceEvent.Invoked(
+                        o.invokedNanos(), o.id(), o.client(), o.command(), TraceEvent.NO_INPUT));
                 events.add(new TraceEvent.Completed(
                         o.returnedNanos(),
                         o.id(),
                         o.client(),
                         o.command(),
                         o.outcome().text(),
-                        o.value()));
+                        o.value(),
+                        TraceEvent.NO_INPUT));
                 NodeId by = o.servedBy();
                 if (by != null) {
                     long middle = (o.invokedNanos() + o.returnedNanos()) / 2;

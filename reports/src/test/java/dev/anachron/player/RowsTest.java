@@ -9,6 +9,7 @@ import dev.anachron.player.Film.Messages;
 import dev.anachron.player.Film.Moment;
 import dev.anachron.player.Film.Window;
 import dev.anachron.spi.Message;
+import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -51,7 +52,14 @@ class RowsTest {
             return new Sent(atNanos, id, FROM, TO, hello);
         }
         return word.contains("x")
-                ? new Dropped(atNanos, id, FROM, TO, hello, "a test")
+                ? new Dropped(
+                        atNanos,
+                        id,
+                        FROM,
+                        TO,
+                        hello,
+                        "a test",
+                        new Disturbance(Disturbance.Effect.LOST, TraceEvent.NO_FAULT))
                 : new Delivered(atNanos, atNanos, id, FROM, TO, hello);
     }
 

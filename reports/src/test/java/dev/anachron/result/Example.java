@@ -14,6 +14,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.network.Topology;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.SampleFaults;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
@@ -51,8 +52,9 @@ final class Example {
                 new Version(2, id + 1),
                 Version.NONE,
                 NODE));
-        trace.add(new TraceEvent.Invoked(invoked, id, CLIENT, command));
-        trace.add(new TraceEvent.Completed(returned, id, CLIENT, command, outcome.text(), value));
+        trace.add(new TraceEvent.Invoked(invoked, id, CLIENT, command, TraceEvent.NO_INPUT));
+        trace.add(new TraceEvent.Completed(
+                returned, id, CLIENT, command, outcome.text(), value, TraceEvent.NO_INPUT));
         return this;
     }
 
@@ -72,12 +74,12 @@ final class Example {
                 Version.NONE,
                 Version.NONE,
                 null));
-        trace.add(new TraceEvent.Invoked(invoked, id, CLIENT, command));
+        trace.add(new TraceEvent.Invoked(invoked, id, CLIENT, command, TraceEvent.NO_INPUT));
         return this;
     }
 
     Example fault(long atMillis, String what) {
-        trace.add(new TraceEvent.FaultChanged(SimTime.millis(atMillis), 0, true, what));
+        trace.add(SampleFaults.fault(SimTime.millis(atMillis), 0, true, what));
         return this;
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -69,7 +70,7 @@ class ReportJsonTest {
     void everyFileIsRenderedAgainWithTheSameBytes() throws Exception {
         var report = Example.report("base", "lease");
         var files = ResultFiles.ofRuns(report, TEXTS);
-        files.putAll(ResultFiles.ofPage(report, TEXTS.request(), EVERYTHING));
+        files.putAll(ResultFiles.ofPage(report, "", EVERYTHING));
         PageView stored =
                 read(text(files, "report.json"), of(PageView.of(Example.report("base", "lease"))));
         assertThat(bytes(RenderedFiles.of(stored, "", EVERYTHING)))
@@ -152,7 +153,11 @@ class ReportJsonTest {
     private static List<StoredResult.Variant> of(PageView page) {
         return page.variants().stream()
                 .map(variant -> new StoredResult.Variant(
-                        variant.row().name(), variant.hash(), new TreeMap<>()))
+                        variant.row().name(),
+                        variant.hash(),
+                        new TreeMap<>(),
+                        new TreeSet<>(),
+                        new TreeMap<>()))
                 .toList();
     }
 

@@ -132,7 +132,8 @@ final class RandomEvents {
                                         .get(random.nextInt(FaultType.values().length)),
                                 List.of(party(), party()),
                                 word(),
-                                random.nextBoolean()));
+                                random.nextBoolean(),
+                                word()));
             default -> new TraceEvent.Noted(nowNanos, party(), fact(kind), random.nextInt());
         };
     }

@@ -96,11 +96,6 @@ public final class OwnProtocols implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Loads the protocols from all these jars, folders and source files. */
-    public static OwnProtocols from(List<Path> places) throws UnusableProtocolException {
-        return from(places, List.of());
-    }
-
     /** The arguments of the program in use. */
     public static List<String> argumentsInUse() {
         OwnProtocols own = open;

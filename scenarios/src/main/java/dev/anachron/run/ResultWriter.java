@@ -38,7 +38,7 @@ public final class ResultWriter {
     public static void write(
             Report report, Loaded loaded, String request, ResultDraft draft, Rendering rendering)
             throws CannotWriteException {
-        draft.start(ResultFiles.ofRuns(report, texts(loaded, request)));
+        draft.start(ResultFiles.ofRuns(report, texts(loaded)));
         draft.finish(() -> ResultFiles.ofPage(report, request, rendering));
     }
 
@@ -48,11 +48,11 @@ public final class ResultWriter {
                 draft.start(ResultFiles.ofRun(one.run(), one.variant().name(), runs.size() > 1)));
     }
 
-    static ScenarioTexts texts(Loaded loaded, String request) {
+    static ScenarioTexts texts(Loaded loaded) {
         Map<String, String> variants = new TreeMap<>();
         for (Scenario.Variant variant : loaded.scenario().variants()) {
             variants.put(variant.name(), loaded.variantYaml(variant.name()));
         }
-        return new ScenarioTexts(loaded.resolvedYaml(), variants, request);
+        return new ScenarioTexts(loaded.resolvedYaml(), variants);
     }
 }

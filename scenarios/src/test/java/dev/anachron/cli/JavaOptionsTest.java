@@ -60,6 +60,12 @@ class JavaOptionsTest {
     }
 
     @Test
+    void aScenarioInAFileRunsLikeOneOfTheCatalogue() {
+        assertThat(JavaOptions.of(List.of("run", "chaos.yaml")))
+                .isEqualTo(JavaOptions.of(List.of("run", "chaos")));
+    }
+
+    @Test
     void java17HasAnArchiveWithoutProfiles() throws IOException {
         assertThat(options("17", "sweep", ""))
                 .anyMatch(option -> option.startsWith("-XX:SharedArchiveFile="))

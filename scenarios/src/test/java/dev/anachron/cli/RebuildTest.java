@@ -49,6 +49,14 @@ class RebuildTest {
     }
 
     @Test
+    void aBuildShowsEachStepOnce() throws Exception {
+        prepareBuiltClone("README.md");
+        Files.writeString(clone.resolve("README.md"), "edited");
+
+        assertThat(start().lines().skip(1)).containsExactly("  compiling sim-core", "started");
+    }
+
+    @Test
     void theListsCoverTheModulesAndTheManual() throws IOException {
         List<String> code = Files.readAllLines(Path.of("src/build/code-paths.txt"));
         List<String> modules = elements(ROOT.resolve("pom.xml"), "<modules>", "module");
@@ -92,6 +100,7 @@ class RebuildTest {
         Path maven = write("maven/bin/mvn", """
         #!/bin/sh
         [ "$1" != -v ] || exec echo Apache Maven 3.9.0
+        echo '[INFO] --- compiler:3.16.0:compile (default-compile) @ anachron-sim-core ---'
         cd scenarios/target && mkdir -p launcher && cp anachron.jar launcher
         """);
         assertThat(maven.toFile().setExecutable(true)).isTrue();

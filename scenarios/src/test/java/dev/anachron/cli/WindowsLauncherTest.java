@@ -54,20 +54,17 @@ class WindowsLauncherTest {
         assertThat(broken(text.lines().toList())).isEmpty();
     }
 
-    /** The launcher for other systems has its calls on several lines, and real servers need Linux. */
+    /** Only the launcher for other systems builds further modules, since real servers need Linux. */
     @Test
     void bothLaunchersBuildTheSame() throws IOException {
-        String other = Files.readString(Path.of("../anachron"))
-                .replace("$module", "")
-                .replaceAll("\\\\\n\\s*", "");
-        assertThat(builds(Files.readString(LAUNCHER)))
-                .hasSize(2)
-                .containsExactlyInAnyOrderElementsOf(builds(other));
+        String other = Files.readString(Path.of("../anachron")).replace("$module", "");
+        String windows = Files.readString(LAUNCHER).replace("%JAR%", "$jar").replace('\\', '/');
+        assertThat(builds(windows)).hasSize(2).containsExactlyInAnyOrderElementsOf(builds(other));
     }
 
     private static List<String> builds(String launcher) {
-        return Pattern.compile("-q -B -ntp (-P.*?) *\\)?(?: </dev/null)? >\"")
-                .matcher(launcher)
+        return Pattern.compile("(?m)(?:-ntp|start_maven) (-P.*?)(?: >|$)")
+                .matcher(launcher.replace("\"", ""))
                 .results()
                 .map(build -> build.group(1))
                 .toList();

@@ -167,8 +167,15 @@ class WallsTest {
 
     /** The public API keeps the loader's input and errors in its package, so they count as a package of their own. */
     private static final class PackagesOfScenarios implements SliceAssignment {
+        /** ArchUnit asks again for every dependency. */
+        private final Map<JavaClass, SliceIdentifier> known = new HashMap<>();
+
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return known.computeIfAbsent(type, PackagesOfScenarios::identify);
+        }
+
+        private static SliceIdentifier identify(JavaClass type) {
             if (belongToAnyOf(Source.class, Problem.class, InvalidScenarioException.class)
                     .test(type)) {
                 return SliceIdentifier.of("the input and errors of load");

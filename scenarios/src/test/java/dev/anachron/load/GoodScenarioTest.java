@@ -83,7 +83,8 @@ class GoodScenarioTest {
                                 4 * SECOND,
                                 new Partition(
                                         List.of(List.of("leader"), List.of("others")), false)),
-                        new PlannedFault(7 * SECOND, 900_000_000, new Pause(List.of("leader")))));
+                        new PlannedFault(
+                                7 * SECOND, 900_000_000, new Pause(List.of("leader"), false))));
         assertThat(scenario.variants().get(0).setup()).isEqualTo(expected);
     }
 

@@ -106,7 +106,7 @@ class SpilledRunTest {
                     Runs.watched(Judgement.check(runs)),
                     new Runs.Maker("0", "run"));
             SortedMap<String, byte[]> files = new TreeMap<>();
-            var written = ResultFiles.ofRuns(report, ResultWriter.texts(loaded, ""));
+            var written = ResultFiles.ofRuns(report, ResultWriter.texts(loaded));
             written.putAll(ResultFiles.ofPage(report, "", PAGE));
             for (var file : written.entrySet()) {
                 files.put(file.getKey(), file.getValue().bytes());

@@ -1,6 +1,7 @@
 package dev.anachron.engine;
 
 import dev.anachron.base.BinarySearch;
+import dev.anachron.base.SimTime;
 import dev.anachron.engine.cluster.Watch;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.scenario.Setup;

@@ -14,19 +14,4 @@ import java.util.List;
  * @param label the fault in words: {@code messages to n3 delayed by 80 ms}
  */
 public record FaultDescription(
-        FaultType type, List<NodeId> parties, String sentence, boolean lies, String label) {
-    /** For a fault without a label of its own. */
-    public FaultDescription(FaultType type, List<NodeId> parties, String sentence, boolean lies) {
-        this(type, parties, sentence, lies, type.noun());
-    }
-
-    /** For a fault without a sentence of its own. */
-    static FaultDescription of(boolean began, String what) {
-        return new FaultDescription(
-                FaultType.OTHER,
-                List.of(),
-                (began ? "A fault began: " : "A fault ended: ") + what + ".",
-                false,
-                what);
-    }
-}
+        FaultType type, List<NodeId> parties, String sentence, boolean lies, String label) {}

@@ -157,16 +157,6 @@ public sealed interface TraceEvent {
             String why,
             Disturbance disturbance)
             implements TraceEvent {
-        public Dropped(long atNanos, long id, NodeId from, NodeId to, Message message, String why) {
-            this(
-                    atNanos,
-                    id,
-                    from,
-                    to,
-                    message,
-                    why,
-                    new Disturbance(Disturbance.Effect.LOST, NO_FAULT));
-        }
 
         @Override
         public String place() {
@@ -267,9 +257,6 @@ public sealed interface TraceEvent {
     /** A client began an operation. */
     record Invoked(long atNanos, int operation, NodeId client, Command command, int cause)
             implements TraceEvent {
-        public Invoked(long atNanos, int operation, NodeId client, Command command) {
-            this(atNanos, operation, client, command, NO_INPUT);
-        }
 
         @Override
         public String place() {
@@ -297,15 +284,6 @@ public sealed interface TraceEvent {
             Value value,
             int cause)
             implements TraceEvent {
-        public Completed(
-                long atNanos,
-                int operation,
-                NodeId client,
-                Command command,
-                String outcome,
-                Value value) {
-            this(atNanos, operation, client, command, outcome, value, NO_INPUT);
-        }
 
         @Override
         public String place() {
@@ -445,10 +423,6 @@ public sealed interface TraceEvent {
         @Override
         public @Nullable Shard home(Shards shards) {
             return null;
-        }
-
-        public FaultChanged(long atNanos, int fault, boolean began, String what) {
-            this(atNanos, fault, began, what, FaultDescription.of(began, what));
         }
 
         @Override

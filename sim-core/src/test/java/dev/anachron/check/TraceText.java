@@ -9,12 +9,14 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -95,15 +97,17 @@ public final class TraceText {
         long atNanos = SimTime.millis(Long.parseLong(words[0]));
         String rest = words.length > 3 ? words[3] : "";
         if (words[1].equals("fault")) {
-            return new FaultChanged(atNanos, 0, words[2].equals("begins"), rest);
+            return fault(atNanos, 0, words[2].equals("begins"), rest);
         }
         NodeId node = new NodeId(words[1]);
         return switch (words[2]) {
             case "crashed" -> new ProcessChanged(atNanos, node, Change.CRASHED);
             case "restarted" -> new ProcessChanged(atNanos, node, Change.RESTARTED, found(rest));
             case "paused" -> new ProcessChanged(atNanos, node, Change.PAUSED);
-            case "asks" -> new Invoked(atNanos, 0, node, command(rest));
-            case "done" -> new Completed(atNanos, 0, node, command(rest), "ok", Value.NIL);
+            case "asks" -> new Invoked(atNanos, 0, node, command(rest), TraceEvent.NO_INPUT);
+            case "done" ->
+                new Completed(
+                        atNanos, 0, node, command(rest), "ok", Value.NIL, TraceEvent.NO_INPUT);
             case "hears" -> heard(atNanos, node, rest.split(" "));
             case "loses" -> lost(atNanos, node, rest.split(" ", 4));
             case "resumed" -> new ProcessChanged(atNanos, node, Change.RESUMED);
@@ -130,7 +134,14 @@ public final class TraceText {
     private static TraceEvent lost(long atNanos, NodeId node, String[] words) {
         NodeId from = new NodeId(words[0]);
         long term = Long.parseLong(words[2]);
-        return new Dropped(atNanos, 0, from, node, new Said(words[1], term), words[3]);
+        return new Dropped(
+                atNanos,
+                0,
+                from,
+                node,
+                new Said(words[1], term),
+                words[3],
+                new Disturbance(Disturbance.Effect.LOST, TraceEvent.NO_FAULT));
     }
 
     /** A message of which only its kind and its term matter. */
@@ -217,5 +228,17 @@ public final class TraceText {
     private static Version version(String text) {
         String[] parts = text.split("@");
         return new Version(Long.parseLong(parts[1]), Long.parseLong(parts[0]));
+    }
+
+    /** The beginning or end of a fault that concerns no party. */
+    public static TraceEvent.FaultChanged fault(
+            long atNanos, int number, boolean began, String what) {
+        String sentence = (began ? "A fault began: " : "A fault ended: ") + what + ".";
+        return new TraceEvent.FaultChanged(
+                atNanos,
+                number,
+                began,
+                what,
+                new FaultDescription(FaultType.OTHER, List.of(), sentence, false, what));
     }
 }

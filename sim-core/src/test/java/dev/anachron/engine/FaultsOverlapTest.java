@@ -66,7 +66,7 @@ class FaultsOverlapTest {
         return Stream.of(
                 arguments("crash", new Crash(N1)),
                 arguments("power cut", new PowerCut(N1)),
-                arguments("pause", new Pause(N1)),
+                arguments("pause", new Pause(N1, false)),
                 arguments("pause within a handler", new Pause(N1, true)),
                 arguments("slow", new Slow(N1, 3)),
                 arguments("disk slow", disk(new DiskFault.Slow(TEN_MILLIS))),

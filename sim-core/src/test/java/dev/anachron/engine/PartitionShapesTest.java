@@ -148,7 +148,7 @@ class PartitionShapesTest {
 
     @Test
     void theSeedDecidesWhoIsOneAsATarget() {
-        assertThat(struck(new Pause(List.of("one")))).hasSizeGreaterThan(2);
+        assertThat(struck(new Pause(List.of("one"), false))).hasSizeGreaterThan(2);
     }
 
     /** What a fault was in words, with six seeds. */
@@ -220,10 +220,12 @@ class PartitionShapesTest {
     @Test
     void wordsForTargetsAreResolvedWhenTheFaultStrikesAndRecorded() {
         assertThat(List.of("primary", "backups", "all", "clients"))
-                .extracting(word ->
-                        run(3, 1, new Pause(List.of(word))).faults().get(0).what())
+                .extracting(word -> run(3, 1, new Pause(List.of(word), false))
+                        .faults()
+                        .get(0)
+                        .what())
                 .containsExactly("pause n1", "pause n2 n3", "pause n1 n2 n3", "pause nobody");
-        Run one = run(3, 1, new Pause(List.of("one")));
+        Run one = run(3, 1, new Pause(List.of("one"), false));
         assertThat(one.faults().get(0).parties()).hasSize(1);
         assertThat(one.faults().get(0).hadEffect()).isTrue();
     }

@@ -100,14 +100,16 @@ class ProcessFaultTest {
         Gc gc = new Gc(
                 List.of("n1", "n2"),
                 Latency.exponential(SimTime.millis(300), 0),
-                Latency.lognormal(SimTime.millis(20), SimTime.millis(400)));
+                Latency.lognormal(SimTime.millis(20), SimTime.millis(400)),
+                false);
         Run run = run(echo().fault(0, 6000, gc));
         long ones = pauses(run, "n1");
         assertThat(ones).isBetween(8L, 30L);
         assertThat(pauses(run, "n2")).isBetween(8L, 30L).isNotEqualTo(0);
         assertThat(pauses(run, "n3")).isZero();
         assertThat(run.faults().get(0).effects()).containsKey("timersLate");
-        Run alone = run(echo().fault(0, 6000, new Gc(List.of("n1"), gc.every(), gc.pause())));
+        Run alone =
+                run(echo().fault(0, 6000, new Gc(List.of("n1"), gc.every(), gc.pause(), false)));
         assertThat(pausesAt(alone, "n1")).isEqualTo(pausesAt(run, "n1")); // n2 shifts nothing
         assertThat(changes(run)).noneMatch(line -> line.compareTo("6.000001s") > 0);
     }
@@ -146,7 +148,7 @@ class ProcessFaultTest {
     @Test
     void betweenTwoCollectionsThereIsAMillisecond() {
         Latency tiny = Latency.exponential(1000, 0);
-        Run run = run(echo().fault(0, 2000, new Gc(List.of("n1"), tiny, tiny)));
+        Run run = run(echo().fault(0, 2000, new Gc(List.of("n1"), tiny, tiny, false)));
         assertThat(pauses(run, "n1")).isBetween(1900L, 2000L);
     }
 
@@ -170,7 +172,7 @@ class ProcessFaultTest {
 
     @Test
     void aClientMayPauseToo() {
-        Run run = run(echo().fault(205, 1000, new Pause(List.of("c1"))));
+        Run run = run(echo().fault(205, 1000, new Pause(List.of("c1"), false)));
         assertThat(answered(run)).isEqualTo("200ms to 1.205s");
         assertThat(run.faults().get(0).effects()).containsEntry("messagesWaited", 1L);
         // Its answer comes at 226 ms; it decides at once, and does not act on it.

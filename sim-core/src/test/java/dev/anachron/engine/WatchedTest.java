@@ -161,6 +161,24 @@ class WatchedTest {
     }
 
     @Test
+    void aLongRunIsRepeatedAndComparedOnlyAsFarAsItIsWanted() {
+        Setup setup = cluster().seconds(100).build();
+        Run run = Simulation.run(setup, 1);
+        long firstHashNanos = run.trace().aftermath().prefixHashes().get(0).atNanos();
+        LongPredicate early = atNanos -> atNanos <= SimTime.SECOND;
+
+        assertThat(SecondLook.watched(run, setup, early, SimTime.SECOND).states())
+                .isEqualTo(SecondLook.watched(run, setup, early).states());
+        assertThat(SecondLook.watched(run, setup, WatchedTest::always, SimTime.SECOND)
+                        .states()
+                        .changes())
+                .allMatch(change -> change.atNanos() <= firstHashNanos);
+        assertThatThrownBy(() -> SecondLook.watched(
+                        run, dethroned().seconds(100).build(), early, SimTime.SECOND))
+                .hasMessage("a run that is looked at is another run");
+    }
+
+    @Test
     void aRunThatIsNotTheSameIsFound() {
         Setup setup = cluster().build();
         Run other = Simulation.run(dethroned().build(), 1);

@@ -263,7 +263,7 @@ class ClusterTimelineTest {
     }
 
     private static FaultChanged fault(long millis, int number, boolean began) {
-        return new FaultChanged(SimTime.millis(millis), number, began, "loss");
+        return TraceText.fault(SimTime.millis(millis), number, began, "loss");
     }
 
     private static String text(List<? extends Span<?>> spans) {

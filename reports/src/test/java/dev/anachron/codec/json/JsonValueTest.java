@@ -3,9 +3,10 @@ package dev.anachron.codec.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Digits;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,13 +80,14 @@ class JsonValueTest {
 
     @Test
     void eachLineIsMovedToTheFileWhenItEnds() throws IOException {
-        StringWriter out = new StringWriter();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
         JsonWriter json = JsonWriter.compact();
 
         json.beginObject().name("a").beginArray().endArray().name("b").value("→");
         json.endObject().endLine(out);
         json.beginArray().nullValue().value(true).endArray().endLine(out);
 
-        assertThat(out).hasToString("{\"a\":[],\"b\":\"→\"}\n[null,true]\n");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .isEqualTo("{\"a\":[],\"b\":\"→\"}\n[null,true]\n");
     }
 }

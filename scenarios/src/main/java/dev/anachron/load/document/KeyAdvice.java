@@ -78,6 +78,9 @@ public final class KeyAdvice {
     /** The keys that lead to these problems in the file. */
     public static List<List<String>> paths(
             Tree scenario, Catalogues catalogues, List<Problem> problems) {
+        if (problems.isEmpty()) {
+            return List.of();
+        }
         List<Place> places = problems.stream()
                 .filter(one -> one.line() > 0)
                 .map(Problem::place)

@@ -125,7 +125,7 @@ class RaftLabTest {
             String name = row.split(" \\| ", -1)[0];
             if (!row.startsWith("#")
                     && (file + " " + name).matches(System.getProperty("anachron.mistakes"))) {
-                OwnProtocols own = OwnProtocols.from(List.of(changed(file, name)));
+                OwnProtocols own = OwnProtocols.from(List.of(changed(file, name)), List.of());
                 try (own;
                         TraceStores stores = TraceStores.temporary()) {
                     Grading.of(huntsLast, "ann", stores, mark -> {
@@ -310,7 +310,7 @@ class RaftLabTest {
     /** The first failed task with its hint; empty if there is none. */
     private static String firstFailure(Path code) throws Exception {
         Lab lab = LabReader.read(LAB.resolve("lab.yaml"));
-        OwnProtocols own = OwnProtocols.from(List.of(code));
+        OwnProtocols own = OwnProtocols.from(List.of(code), List.of());
         try (own;
                 TraceStores stores = TraceStores.temporary()) {
             for (Lab.Task task : lab.tasks()) {

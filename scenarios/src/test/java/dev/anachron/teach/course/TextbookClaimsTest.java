@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.Badge;
+import dev.anachron.page.Distinction;
 import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Saying;
@@ -11,6 +12,7 @@ import dev.anachron.page.SiteView.Verdict;
 import dev.anachron.page.TransactionCost;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantRow;
+import dev.anachron.page.VendorDepartures;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -105,6 +107,8 @@ class TextbookClaimsTest {
                 badge,
                 List.of(),
                 VariantHeadline.NONE,
-                TransactionCost.NONE));
+                TransactionCost.NONE,
+                Distinction.NONE,
+                VendorDepartures.NONE));
     }
 }

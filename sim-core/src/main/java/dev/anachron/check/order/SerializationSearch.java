@@ -92,6 +92,9 @@ final class SerializationSearch {
         private final int[] changes;
         private int tried;
 
+        /** Whether its state was already known to lead nowhere. */
+        private boolean known;
+
         Choice(int length, int[] changes) {
             this.length = length;
             this.changes = changes;
@@ -164,9 +167,9 @@ final class SerializationSearch {
             if (required == 0) {
                 return SearchResult.FITS;
             }
-            boolean hopeless =
-                    hopeless() || dead.contains(new State(marks, done, Arrays.asList(held)));
-            Choice next = new Choice(path.size(), hopeless ? new int[0] : changes());
+            boolean known = dead.contains(new State(marks, done, Arrays.asList(held)));
+            Choice next = new Choice(path.size(), known || hopeless() ? new int[0] : changes());
+            next.known = known;
             choices.add(next);
             while (next.tried == next.changes.length) {
                 retreat(next);
@@ -192,7 +195,9 @@ final class SerializationSearch {
         while (path.size() > to.length) {
             takeBack();
         }
-        if (to.tried == to.changes.length && (long) dead.size() * (2 + held.length) < REMEMBERED) {
+        if (to.tried == to.changes.length
+                && !to.known
+                && (long) dead.size() * (2 + held.length) < REMEMBERED) {
             dead.add(new State(marks, (BitSet) done.clone(), List.of(held)));
         }
     }
@@ -294,7 +299,9 @@ final class SerializationSearch {
     private void place(int i) {
         Value after = after(i);
         overwritten.add(held[on.object(i)]);
-        held[on.object(i)] = after == null ? held[on.object(i)] : content(after);
+        if (after != null && !after.equals(held[on.object(i)].value)) {
+            held[on.object(i)] = content(after);
+        }
         path.add(i);
         done.set(i);
         marks ^= mark(i);

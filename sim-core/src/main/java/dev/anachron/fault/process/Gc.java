@@ -52,10 +52,6 @@ public record Gc(List<String> targets, Latency every, Latency pause, boolean tim
         }
     }
 
-    public Gc(List<String> targets, Latency every, Latency pause) {
-        this(targets, every, pause, false);
-    }
-
     @Override
     public FaultType type() {
         return FaultType.GARBAGE_COLLECTION;

@@ -47,11 +47,6 @@ public record Pause(List<String> targets, boolean withinHandler, boolean timersF
         this(targets, withinHandler, false);
     }
 
-    /** A pause that begins at once. */
-    public Pause(List<String> targets) {
-        this(targets, false);
-    }
-
     @Override
     public FaultType type() {
         return FaultType.PAUSE;

@@ -25,9 +25,6 @@ sealed interface RaftMessage extends Message {
      * @param transfer whether the leader itself wanted this election (dissertation, section 4.2.3)
      */
     record RequestVote(long term, Version last, boolean transfer) implements RaftMessage {
-        RequestVote(long term, Version last) {
-            this(term, last, false);
-        }
 
         @Override
         public Message forged(RandomStream random) {
@@ -119,15 +116,6 @@ sealed interface RaftMessage extends Message {
         }
 
         static final long NOTHING_CLOSED = Long.MIN_VALUE;
-
-        AppendEntries(
-                long term,
-                Version previous,
-                List<LogEntry> entries,
-                long leaderCommit,
-                long round) {
-            this(term, previous, entries, leaderCommit, round, NOTHING_CLOSED);
-        }
 
         long lastNewIndex() {
             return previous.position() + entries.size();

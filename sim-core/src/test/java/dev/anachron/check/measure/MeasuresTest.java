@@ -14,7 +14,6 @@ import dev.anachron.history.History;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.Visibility;
 import java.util.ArrayList;
@@ -176,8 +175,8 @@ class MeasuresTest {
     private static double converged(String afterwards, String history) {
         List<TraceEvent> events = new ArrayList<>();
         TraceText.parse("1 n1 leader 1").events().forEach(events::add);
-        events.add(new FaultChanged(SimTime.millis(50), 0, true, "crash n1"));
-        events.add(new FaultChanged(SimTime.millis(100), 0, false, "crash n1"));
+        events.add(TraceText.fault(SimTime.millis(50), 0, true, "crash n1"));
+        events.add(TraceText.fault(SimTime.millis(100), 0, false, "crash n1"));
         TraceText.parse(afterwards.replace("; ", "\n")).events().forEach(events::add);
         return measure(
                 "converged-after",

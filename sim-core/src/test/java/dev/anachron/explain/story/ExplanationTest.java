@@ -72,13 +72,17 @@ class ExplanationTest {
     @CsvSource({"true, true", "false, false"})
     void aLieOutlivesItsFault(boolean lies, boolean told) {
         History history = HistoryText.parse("c1 read y → 8 [5631,5640] v110@1 from n3");
-        FaultDescription description =
-                new FaultDescription(FaultType.OTHER, List.of(new NodeId("n1")), "n1 lied.", lies);
+        FaultDescription description = new FaultDescription(
+                FaultType.OTHER,
+                List.of(new NodeId("n1")),
+                "n1 lied.",
+                lies,
+                FaultType.OTHER.noun());
         Trace trace = new Trace(
                 List.of(
                         new FaultChanged(SimTime.seconds(2), 0, true, "lies", description),
                         new FaultChanged(SimTime.seconds(5), 0, false, "lies", description),
-                        new FaultChanged(SimTime.seconds(5), 1, true, "other")),
+                        TraceText.fault(SimTime.seconds(5), 1, true, "other")),
                 "");
         Verdict verdict = new Linearizable().check(new Dossier(history, trace));
         assertThat(Stories.of(verdict, new Dossier(history, trace)).stream().map(Evidence::text))

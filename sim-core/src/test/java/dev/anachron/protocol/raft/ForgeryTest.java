@@ -41,7 +41,7 @@ class ForgeryTest {
     }
 
     private static final List<Message> MESSAGES = List.of(
-            new RequestVote(2, at(4, 1)),
+            new RequestVote(2, at(4, 1), false),
             new VoteReply(2, false),
             new PreVote(2, at(4, 1)),
             new PreVoteReply(2, false),

@@ -86,7 +86,8 @@ final class RaftBench {
     }
 
     static AppendEntries append(long term, Version previous, long commit, LogEntry... entries) {
-        return new AppendEntries(term, previous, Arrays.asList(entries), commit, 1);
+        return new AppendEntries(
+                term, previous, Arrays.asList(entries), commit, 1, AppendEntries.NOTHING_CLOSED);
     }
 
     static Version at(long index, long term) {

@@ -95,7 +95,8 @@ class RaftClientsPaperTest {
             // refuse, a heartbeat of its first reign, whose rounds had gone further than now.
             NodeBench n2 = cluster(3);
             n2.hears("n3", append(3, at(0, 0), 0));
-            AppendEntries late = new AppendEntries(1, at(0, 0), List.of(), 0, 200);
+            AppendEntries late =
+                    new AppendEntries(1, at(0, 0), List.of(), 0, 200, AppendEntries.NOTHING_CLOSED);
             assertThat(n2.hears("n3", late))
                     .containsExactly("→n3 AppendReply term=3 conflict, try 0 round=0");
         }
@@ -197,10 +198,11 @@ class RaftClientsPaperTest {
         void votersStayLoyalForTheShortestElectionTimeout() {
             NodeBench n1 = cluster(3, "reads", "lease");
             n1.hears("n2", append(1, at(0, 0), 0));
-            assertThat(n1.after(SimTime.millis(149)).hears("n3", new RequestVote(2, at(5, 1))))
+            assertThat(n1.after(SimTime.millis(149))
+                            .hears("n3", new RequestVote(2, at(5, 1), false)))
                     .isEmpty();
             assertThat(n1.term()).isEqualTo(1);
-            assertThat(n1.after(SimTime.millis(1)).hears("n3", new RequestVote(2, at(5, 1))))
+            assertThat(n1.after(SimTime.millis(1)).hears("n3", new RequestVote(2, at(5, 1), false)))
                     .contains("→n3 VoteReply term=2 granted");
         }
 
@@ -209,7 +211,7 @@ class RaftClientsPaperTest {
             NodeBench n1 = cluster(3, "reads", "lease");
             n1.hears("n2", append(1, at(0, 0), 0));
             n1.restart();
-            assertThat(n1.hears("n3", new RequestVote(2, at(5, 1)))).isEmpty();
+            assertThat(n1.hears("n3", new RequestVote(2, at(5, 1), false))).isEmpty();
         }
 
         @Test

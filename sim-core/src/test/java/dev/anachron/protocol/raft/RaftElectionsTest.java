@@ -133,7 +133,7 @@ class RaftElectionsTest {
         void whoHearsALeaderIgnoresCandidates() {
             NodeBench n1 = cluster(3, "check-quorum", true);
             n1.hears("n2", append(1, at(0, 0), 0));
-            assertThat(n1.hears("n3", new RequestVote(5, at(9, 1)))).isEmpty();
+            assertThat(n1.hears("n3", new RequestVote(5, at(9, 1), false))).isEmpty();
             assertThat(n1.term()).isEqualTo(1);
         }
     }

@@ -58,7 +58,7 @@ class RaftPaperTest {
             n1.hears("n2", append(3, at(0, 0), 0));
             assertThat(n1.hears("n3", append(2, at(0, 0), 0, entry(1, 2))))
                     .containsExactly("→n3 AppendReply term=3 conflict, try 0 round=0");
-            assertThat(n1.hears("n3", new RequestVote(2, at(9, 2))))
+            assertThat(n1.hears("n3", new RequestVote(2, at(9, 2), false)))
                     .containsExactly("→n3 VoteReply term=3 refused");
             assertThat(n1.state("last entry")).isEqualTo("0@0");
         }
@@ -135,29 +135,29 @@ class RaftPaperTest {
         @Test
         void votesGoToTheFirstWhoAsksAndToNobodyElseInThatTerm() {
             NodeBench n1 = cluster(3);
-            assertThat(n1.hears("n2", new RequestVote(1, at(0, 0))))
+            assertThat(n1.hears("n2", new RequestVote(1, at(0, 0), false)))
                     .contains("→n2 VoteReply term=1 granted");
-            assertThat(n1.hears("n3", new RequestVote(1, at(0, 0))))
+            assertThat(n1.hears("n3", new RequestVote(1, at(0, 0), false)))
                     .contains("→n3 VoteReply term=1 refused");
-            assertThat(n1.hears("n2", new RequestVote(1, at(0, 0))))
+            assertThat(n1.hears("n2", new RequestVote(1, at(0, 0), false)))
                     .contains("→n2 VoteReply term=1 granted");
         }
 
         @Test
         void theVoteSurvivesARestart() {
             NodeBench n1 = cluster(3);
-            n1.hears("n2", new RequestVote(1, at(0, 0)));
+            n1.hears("n2", new RequestVote(1, at(0, 0), false));
             n1.restart();
-            assertThat(n1.hears("n3", new RequestVote(1, at(0, 0))))
+            assertThat(n1.hears("n3", new RequestVote(1, at(0, 0), false)))
                     .contains("→n3 VoteReply term=1 refused");
         }
 
         @Test
         void theBugSwitchForgetsIt() {
             NodeBench n1 = cluster(3, "bugs", List.of("forget-vote"));
-            n1.hears("n2", new RequestVote(1, at(0, 0)));
+            n1.hears("n2", new RequestVote(1, at(0, 0), false));
             n1.restart();
-            assertThat(n1.hears("n3", new RequestVote(1, at(0, 0))))
+            assertThat(n1.hears("n3", new RequestVote(1, at(0, 0), false)))
                     .contains("→n3 VoteReply term=1 granted");
         }
 
@@ -337,7 +337,7 @@ class RaftPaperTest {
                     new Case(at(9, 1), false))) {
                 NodeBench n1 = cluster(3);
                 n1.hears("n2", append(2, at(0, 0), 0, entry(1, 1), entry(2, 2)));
-                assertThat(n1.hears("n3", new RequestVote(3, c.candidate())))
+                assertThat(n1.hears("n3", new RequestVote(3, c.candidate(), false)))
                         .as("own log ends with 2@2, candidate's with %s", c.candidate())
                         .contains("→n3 VoteReply term=3 " + (c.granted() ? "granted" : "refused"));
             }

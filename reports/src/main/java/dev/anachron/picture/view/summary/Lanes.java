@@ -153,33 +153,5 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
                 && (of(message.from()) < cutY) != (of(message.to()) < cutY);
     }
 
-    /** Those of these parties that a fault puts on another side than the first one that it cuts off. */
-    static Set<Integer> beyond(Film film, Film.Fault fault, List<Integer> parties) {
-        return film.interior().grips().stream()
-                .filter(grip -> film.faults().get(grip.fault()).equals(fault))
-                .flatMap(grip ->
-                        parties.stream().map(party -> otherSide(film, grip, party, parties)))
-                .filter(side -> !side.isEmpty())
-                .findFirst()
-                .orElse(Set.of());
-    }
-
     /** Clients have no links to each other, so a client is on the other side if it reaches no node of this one. */
-    private static Set<Integer> otherSide(
-            Film film, NodeStates.Grip grip, int from, List<Integer> parties) {
-        Set<Integer> beyond = cutFrom(grip, from);
-        List<Integer> near = IntStream.range(0, film.parties().size())
-                .filter(party -> !film.parties().get(party).client() && !beyond.contains(party))
-                .boxed()
-                .toList();
-        if (!beyond.isEmpty()) {
-            parties.stream()
-                    .filter(party -> party != from && film.parties().get(party).client())
-                    .filter(client -> cutFrom(grip, client).containsAll(near)
-                            && !cutFrom(grip, client).containsAll(cutFrom(grip, from)))
-                    .forEach(beyond::add);
-        }
-        beyond.retainAll(parties);
-        return beyond;
-    }
 }

@@ -24,6 +24,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.NodeState.Meaning;
+import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
@@ -47,7 +48,14 @@ public final class SampleMessages {
                 new TraceEvent.Delivered(
                         SimTime.millis(2_010), SimTime.millis(2_010), 2, N1, N3, beat),
                 new TraceEvent.Sent(SimTime.millis(2_020), 4, N1, N2, beat),
-                new TraceEvent.Dropped(SimTime.millis(2_025), 4, N1, N2, beat, "partition"),
+                new TraceEvent.Dropped(
+                        SimTime.millis(2_025),
+                        4,
+                        N1,
+                        N2,
+                        beat,
+                        "partition",
+                        new Disturbance(Disturbance.Effect.LOST, TraceEvent.NO_FAULT)),
                 new TraceEvent.Sent(SimTime.millis(2_400), 5, N3, N1, beat),
                 new TraceEvent.Delivered(
                         SimTime.millis(2_600), SimTime.millis(2_600), 5, N3, N1, beat));

@@ -2,43 +2,37 @@ package dev.anachron.browser;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonParser;
-import dev.anachron.Sample;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Measures how soon the page of a long run opens and how smoothly its playhead moves; what it
- * prints is quoted in {@code docs/performance.md}. It demands nothing: a figure depends on the
- * machine, and on what else it does. {@code -Danachron.smoothness=12,62} says how many simulated
- * seconds each run takes.
+ * prints is quoted in {@code docs/performance.md}. Each argument is the simulated seconds of one run.
  */
-@ExtendWith(Screens.class)
-@EnabledIfSystemProperty(named = "anachron.smoothness", matches = "[0-9,]+")
-@Tag("long")
-class SmoothnessTest {
+public final class SmoothnessBenchmark {
     private static final List<String> VIEWS =
             List.of("timeline", "messages", "cluster", "state", "clocks", "transcript");
-    private static final int ROUNDS = Sample.isActive() ? 1 : 5;
+    private static final int ROUNDS = 5;
 
     /** It has a wrong clock; without one the page hides the view of clocks. */
     private static final String VARIANT = "lease-drift";
 
-    @Test
-    void scrubbing(Screen screen) throws IOException {
-        for (String seconds : System.getProperty("anachron.smoothness").split(",")) {
-            String duration = "duration=" + seconds + "s";
-            measure(
-                    screen,
-                    screen.pages()
-                            .made("dethroned-leader", "--variant", VARIANT, "--set", duration));
+    private SmoothnessBenchmark() {}
+
+    public static void main(String[] args) throws IOException {
+        try (Screen screen = Screen.make()) {
+            for (String seconds : args) {
+                String duration = "duration=" + seconds + "s";
+                measure(
+                        screen,
+                        screen.pages()
+                                .made("dethroned-leader", "--variant", VARIANT, "--set", duration));
+            }
         }
     }
 
@@ -62,7 +56,7 @@ class SmoothnessTest {
                     opening[0] / 1e3);
             print("| view | in sight | frames a second | median frame | slowest frame of 20 |"
                     + " script of a frame |%n|---|---|---|---|---|---|%n");
-            for (String view : Sample.isActive() ? VIEWS.subList(0, 1) : VIEWS) {
+            for (String view : VIEWS) {
                 opened.view(1, view);
                 scrub(opened, view, "whole run", "Anachron.stage.end");
                 scrub(opened, view, "10 s", "1e10");
