@@ -33,7 +33,7 @@ pushd "%HOME_DIR%"
 set "CALLER_JAVA_HOME=%JAVA_HOME%"
 set "JAVA_HOME=%JAVA_DIR%"
 call :options
-call mvn -q -B -ntp -Plauncher package >"%LOG%" 2>&1
+call mvn -q -B -ntp -Plauncher -T2 package >"%LOG%" 2>&1
 set "BUILT=%ERRORLEVEL%"
 set "JAVA_HOME=%CALLER_JAVA_HOME%"
 popd

@@ -739,6 +739,15 @@
               </execution>
             </executions>
           </plugin>
+          <!-- The jars of modules are only unpacked again. -->
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <archive>
+                <compress>false</compress>
+              </archive>
+            </configuration>
+          </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>

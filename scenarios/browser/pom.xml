@@ -18,6 +18,7 @@
   <properties>
     <teavm.level>ADVANCED</teavm.level>
     <lzma.preset>9</lzma.preset>
+    <anachron.engine>${project.basedir}/../target/engine.wasm.lzma</anachron.engine>
   </properties>
 
   <dependencies>
@@ -108,9 +109,9 @@
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
-                <argument>src/build/Pack.java</argument>
+                <argument>dev.anachron.browser.compile.Pack</argument>
                 <argument>${project.build.directory}/engine/engine.wasm</argument>
-                <argument>${project.basedir}/../target/engine.wasm.lzma</argument>
+                <argument>${anachron.engine}</argument>
                 <argument>${lzma.preset}</argument>
               </arguments>
             </configuration>
@@ -148,7 +149,7 @@
       <properties>
         <teavm.level>SIMPLE</teavm.level>
         <teavm.fastGlobalAnalysis>true</teavm.fastGlobalAnalysis>
-        <lzma.preset>2</lzma.preset>
+        <lzma.preset>1</lzma.preset>
       </properties>
       <dependencies>
         <dependency>
@@ -201,7 +202,7 @@
                   <arguments>
                     <argument>-cp</argument>
                     <classpath/>
-                    <argument>src/build/Pack.java</argument>
+                    <argument>dev.anachron.browser.compile.Pack</argument>
                     <argument>${project.build.directory}/engine/engine.js</argument>
                     <argument>${project.basedir}/../target/engine.js.lzma</argument>
                     <argument>${lzma.preset}</argument>

@@ -30,12 +30,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The simulator that was compiled for browsers makes the same runs and pages as this Java, for every scenario of the
- * catalogue. {@code -Danachron.only=chaos,pbs} chooses some.
+ * catalogue. {@code -Danachron.only=chaos,pbs} chooses some, and {@code -Danachron.engine=FILE} another engine.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("package")
 class EngineTest {
-    private static final Path ENGINE = Path.of("target", "engine.wasm.lzma");
+    private static final Path ENGINE =
+            Path.of(System.getProperty("anachron.engine", "target/engine.wasm.lzma"));
     /** Length and hash, as Java has them, of each text: pages of many megabytes need not travel. */
     private static final String SUMS = """
             ([yaml, name]) => anachron.page(yaml, { name, version: 'test' }).then(page =>

@@ -67,6 +67,10 @@ function work() {
         wrapInt: identity,
         unwrapInt: identity,
         unwrapDouble: identity,
+        // Only the launcher's quick engine imports these three.
+        unwrapBoolean: Number,
+        sameRef (one, other) { return one === other; },
+        hashCode () { return 0; },
         global,
         getProperty (object, name) { return object === null ? self[name] : object[name]; },
         callMethod0 (object, name) { return (object === null ? self : object)[name](); },

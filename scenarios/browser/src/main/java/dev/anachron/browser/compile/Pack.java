@@ -1,3 +1,5 @@
+package dev.anachron.browser.compile;
+
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -5,9 +7,11 @@ import java.nio.file.StandardCopyOption;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.LZMAOutputStream;
 
-/** Packs a file with LZMA: {@code java Pack.java FROM TO PRESET}. The target is there whole or not at all. */
+/** Packs a file with LZMA: {@code Pack FROM TO PRESET}. The target is there whole or not at all. */
 final class Pack {
     private static final int WINDOW = 1 << 22;
+
+    private Pack() {}
 
     public static void main(String[] args) throws Exception {
         Path from = Path.of(args[0]);
@@ -15,7 +19,7 @@ final class Pack {
         Files.createDirectories(to.getParent());
         Path fresh = to.resolveSibling(to.getFileName() + ".new");
         LZMA2Options options = new LZMA2Options(Integer.parseInt(args[2]));
-        options.setDictSize(WINDOW);
+        options.setDictSize(Math.min(WINDOW, options.getDictSize()));
         options.setLcLp(3, 0);
         options.setPb(0);
         try (OutputStream file = Files.newOutputStream(fresh);
