@@ -149,7 +149,7 @@
       <properties>
         <teavm.level>SIMPLE</teavm.level>
         <teavm.fastGlobalAnalysis>true</teavm.fastGlobalAnalysis>
-        <lzma.preset>1</lzma.preset>
+        <lzma.preset>2</lzma.preset>
       </properties>
       <dependencies>
         <dependency>

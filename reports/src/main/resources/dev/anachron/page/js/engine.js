@@ -75,12 +75,17 @@ function work() {
         getProperty (object, name) { return object === null ? self[name] : object[name]; },
         callMethod0 (object, name) { return (object === null ? self : object)[name](); },
         callFunction1 (code, value) { return code(value); },
-        // The page's policy forbids to make code of text; the only such function returns its argument.
+        // The page's policy forbids to make code of text, so it has the few such functions ready.
         createFunction1 (parameter, body) {
-          if (body !== 'return ' + parameter + ';') {
+          const known = {
+            [`return ${parameter};`]: identity,
+            [`return ${parameter}.toString();`]: String,
+            [`return typeof ${parameter}=='undefined';`]: value => value === undefined,
+          }[body];
+          if (!known) {
             throw new Error('the engine needs a function that this page does not have: ' + body);
           }
-          return identity;
+          return known;
         },
         createClass () { return () => {}; },
         defineStaticMethod (type, name, code) { type[name] = calling(code); },

@@ -1,5 +1,6 @@
 package dev.anachron.browser.compile;
 
+import java.io.BufferedOutputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ final class Pack {
         options.setDictSize(Math.min(WINDOW, options.getDictSize()));
         options.setLcLp(3, 0);
         options.setPb(0);
-        try (OutputStream file = Files.newOutputStream(fresh);
+        try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(fresh));
                 OutputStream out = new LZMAOutputStream(file, options, Files.size(from))) {
             Files.copy(from, out);
         }
