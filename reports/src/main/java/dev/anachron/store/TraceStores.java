@@ -35,6 +35,8 @@ public final class TraceStores implements AutoCloseable {
     /** How often {@link #room} may still grow by {@link #EXTENSION}. */
     private long extensions;
 
+    private int extendedBy;
+
     /**
      * Prepares the stores for the runs of a command.
      *
@@ -79,8 +81,16 @@ public final class TraceStores implements AutoCloseable {
         if (room == 0 && extensions > 0 && retainedBytes() < bytesForEvents()) {
             extensions--;
             room = EXTENSION;
+            extendedBy += EXTENSION;
         }
         return room > 0;
+    }
+
+    /** The checkers of a run that is too long for memory need the heap themselves. */
+    private void withdrawExtensions() {
+        room = Math.max(0, room - extendedBy);
+        extendedBy = 0;
+        extensions = 0;
     }
 
     /** The heap in use without new objects, which are mostly garbage: only their pools have no threshold. */
@@ -115,14 +125,18 @@ public final class TraceStores implements AutoCloseable {
 
         @Override
         public void take(TraceEvent event) {
-            few += PartlyInMemory.keeps(event) ? 1 : 0;
             if (file != null) {
-                file.take(event);
+                write(event, file);
             } else if (hasRoom()) {
                 keep(event);
             } else {
-                spill().take(event);
+                write(event, spill());
             }
+        }
+
+        private void write(TraceEvent event, TraceFile to) {
+            few += PartlyInMemory.keeps(event) ? 1 : 0;
+            to.take(event);
         }
 
         private TraceFile spill() {
@@ -131,7 +145,8 @@ public final class TraceStores implements AutoCloseable {
             file = fresh;
             Events earlier = memory.events();
             release();
-            earlier.forEach(fresh::take);
+            withdrawExtensions();
+            earlier.forEach(event -> write(event, fresh));
             return fresh;
         }
 

@@ -26,6 +26,9 @@ final class Answers {
     /** By change, one more than the last read that was marked and shows it. */
     private final int[] shownBy;
 
+    /** By operation, whether only one change can have left its value; null until that is asked. */
+    private final @Nullable Boolean[] unique;
+
     /** By object and value, the changes that may have left it, in the order of their invocation. */
     private final Map<List<Object>, List<Operation>> byValue = new LinkedHashMap<>();
 
@@ -53,6 +56,7 @@ final class Answers {
         this.included = new int[on.size()][];
         this.saw = new int[on.size()][];
         this.shownBy = new int[on.size()];
+        this.unique = new Boolean[on.size()];
         Arrays.fill(included, NOTHING);
         if (on.knowledge().byStore()) {
             indexValues();
@@ -130,7 +134,7 @@ final class Answers {
         Version version = operation.version();
         return !on.knowledge().byStore()
                 || !operation.isRead()
-                || unique(operation)
+                || unique(read)
                 || (!version.equals(Version.NONE)
                         && version.equals(on.operation(on.source(read)).version()));
     }
@@ -140,8 +144,14 @@ final class Answers {
                 List.of(read.command().key(), Effect.found(read.value())), List.of());
     }
 
-    private boolean unique(Operation read) {
-        return !Value.isEmpty(read.value()) && leaving(read).size() == 1;
+    private boolean unique(int index) {
+        Boolean known = unique[index];
+        if (known == null) {
+            Operation read = on.operation(index);
+            known = !Value.isEmpty(read.value()) && leaving(read).size() == 1;
+            unique[index] = known;
+        }
+        return known;
     }
 
     /** The changes that an operation saw, except those that its client had seen before. */
@@ -158,7 +168,7 @@ final class Answers {
     boolean namesOneChange(int read) {
         return on.source(read) >= 0
                 && on.isRegister(on.object(read))
-                && (!on.knowledge().byStore() || unique(on.operation(read)));
+                && (!on.knowledge().byStore() || unique(read));
     }
 
     /**
@@ -189,13 +199,14 @@ final class Answers {
         int source = on.source(read);
         boolean older = source == Dependencies.INITIAL
                 || (source >= 0 && (on.madeBefore(source, change) || on.reversed(change, source)));
-        return older && !looksNewer(on.operation(read), change);
+        return older && !looksNewer(read, change);
     }
 
     /** A client cannot notice an old version if a change that is new enough left the same value. */
-    private boolean looksNewer(Operation read, int change) {
+    private boolean looksNewer(int index, int change) {
+        Operation read = on.operation(index);
         List<Operation> same =
-                on.knowledge().byStore() && !unique(read) ? leaving(read) : List.of();
+                on.knowledge().byStore() && !unique(index) ? leaving(read) : List.of();
         int called =
                 BinarySearch.firstIndex(same, one -> one.invokedNanos() > read.returnedNanos());
         for (int at = called - 1; at >= 0; at--) {

@@ -130,7 +130,7 @@ public record RequestAccount(
         List<Operation> refused = new ArrayList<>();
         List<Sample> samples = new ArrayList<>();
         List<Operation> open = new ArrayList<>();
-        for (Operation one : run.history().operations()) {
+        for (Operation one : candidates(run, clients)) {
             if (!clients.test(one.client())
                     || !commands.test(one.command())
                     || one.process() == Operation.BEFORE_ALL
@@ -167,6 +167,15 @@ public record RequestAccount(
                 pending,
                 sent,
                 sent.plus(SkippedRequests.estimates(run, commands, clients)));
+    }
+
+    /** A result has the account of each client, which should not take a pass over all operations. */
+    private static List<Operation> candidates(Dossier run, Predicate<NodeId> clients) {
+        List<NodeId> some =
+                run.byClient().keySet().stream().filter(clients).limit(2).toList();
+        return some.size() == 1
+                ? run.byClient().getOrDefault(some.get(0), List.of())
+                : run.history().operations();
     }
 
     /** The open operations that waited far longer than any answer of their kind took; all of them if they are a growing backlog. */
