@@ -20,7 +20,7 @@ final class FileQueue {
         this.folder = folder;
     }
 
-    /** The page and a single trace take longest. The page's data come last, and occupy one processor while another packs the contact sheet. */
+    /** The page and the trace take longest, so they come first. The page's data come last, and occupy one processor while another packs the contact sheet. */
     private static int turn(String path) {
         return switch (path) {
             case ResultFiles.PAGE, ResultFiles.TRACE -> 0;

@@ -3,6 +3,7 @@ package dev.anachron.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Fingerprint;
 import dev.anachron.base.NodeId;
@@ -18,10 +19,12 @@ import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceStore;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -38,6 +41,18 @@ import org.junit.jupiter.api.io.TempDir;
 class TraceStoresTest {
     @TempDir
     private Path folder;
+
+    @Test
+    void smallEventsOfTheOnlyStoresStayInMemoryLonger() throws IOException {
+        TraceEvent event = new TraceEvent.Invoked(
+                0, 0, new NodeId("c1"), new Command.Read("x"), TraceEvent.NO_INPUT);
+        try (TraceStores stores = TraceStores.exclusive(folder)) {
+            TraceStore store = stores.store();
+            Collections.nCopies(TraceStores.room(1) + 1, event).forEach(store::take);
+
+            assertThat(store.events().inMemory()).isTrue();
+        }
+    }
 
     /** All that anybody can see of an event: its fields, its line, and what its content digests to. */
     private static List<Object> seen(TraceEvent event) {

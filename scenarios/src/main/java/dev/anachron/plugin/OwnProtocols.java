@@ -102,7 +102,7 @@ public final class OwnProtocols implements AutoCloseable {
         return own == null ? List.of() : own.arguments;
     }
 
-    /** As {@link #from(List)}, with arguments for the program among them. */
+    /** Loads the protocols from these jars, folders and source files, with arguments for the program among them. */
     public static OwnProtocols from(List<Path> places, List<String> arguments)
             throws UnusableProtocolException {
         OwnProtocols own = new OwnProtocols(arguments);

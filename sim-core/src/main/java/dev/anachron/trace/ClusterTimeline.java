@@ -21,7 +21,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -262,8 +261,6 @@ public final class ClusterTimeline {
         private final Observer observer;
         private final Map<NodeId, ReplicaState> states = new LinkedHashMap<>();
         private final Map<Version, String> keys = new LinkedHashMap<>();
-        private final Function<NodeId, ReplicaState> newState =
-                node -> new ReplicaState(node, keys);
 
         /** Restarts after which the node has noted nothing yet. If it crashes again, its disk is as it was. */
         private final SortedMap<NodeId, ProcessChanged> silent = new TreeMap<>();
@@ -334,7 +331,7 @@ public final class ClusterTimeline {
         }
 
         private ReplicaState state(NodeId node) {
-            return states.computeIfAbsent(node, newState);
+            return states.computeIfAbsent(node, unused -> new ReplicaState(node, keys));
         }
 
         /** A node that is still silent when all is over has found nothing on its disk. */

@@ -152,6 +152,4 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
                                 && message.sentNanos() <= cut.untilNanos())
                 && (of(message.from()) < cutY) != (of(message.to()) < cutY);
     }
-
-    /** Clients have no links to each other, so a client is on the other side if it reaches no node of this one. */
 }
