@@ -109,7 +109,7 @@
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
-                <argument>dev.anachron.browser.compile.Pack</argument>
+                <argument>dev.anachron.browser.compile.LzmaPacker</argument>
                 <argument>${project.build.directory}/engine/engine.wasm</argument>
                 <argument>${anachron.engine}</argument>
                 <argument>${lzma.preset}</argument>
@@ -202,7 +202,7 @@
                   <arguments>
                     <argument>-cp</argument>
                     <classpath/>
-                    <argument>dev.anachron.browser.compile.Pack</argument>
+                    <argument>dev.anachron.browser.compile.LzmaPacker</argument>
                     <argument>${project.build.directory}/engine/engine.js</argument>
                     <argument>${project.basedir}/../target/engine.js.lzma</argument>
                     <argument>${lzma.preset}</argument>

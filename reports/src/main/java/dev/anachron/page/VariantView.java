@@ -257,10 +257,10 @@ public record VariantView(
                 : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
         FilmRecorder recorder =
                 new FilmRecorder(judged, HighlightSelector.cues(judged, focus, why, scene));
-        Both<Recording, List<Picture>> recordingAndCharts =
-                new Both<>(recorder::record, () -> ChartPictures.of(judged, scene.saved()));
+        ParallelResults<Recording, List<Picture>> recordingAndCharts = new ParallelResults<>(
+                recorder::record, () -> ChartPictures.of(judged, scene.saved()));
         Recording recording = recordingAndCharts.first();
-        Both<String, Timeline> filmAndTimeline = new Both<>(
+        ParallelResults<String, Timeline> filmAndTimeline = new ParallelResults<>(
                 () -> films.apply(recording.film()),
                 () -> timeline(judged, focus, reference == null ? null : reference.span()));
 

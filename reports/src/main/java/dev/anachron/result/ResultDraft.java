@@ -7,10 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +17,6 @@ public final class ResultDraft implements AutoCloseable {
     private final Path folder;
     private final Replaceable ours;
     private final FreshFolder fresh;
-    private final Set<String> paths = new TreeSet<>();
     private final List<Started> started = new ArrayList<>();
 
     /** Why it could not begin. This is told at the end, so that the verdicts come first. */
@@ -39,11 +35,9 @@ public final class ResultDraft implements AutoCloseable {
         }
     }
 
-    /** Lets other processors write those of the files that it does not have yet. A failure shows at the end. */
+    /** Lets other processors write these files. A failure shows at the end. */
     public void start(SortedMap<String, Content> files) {
-        SortedMap<String, Content> further = new TreeMap<>(files);
-        further.keySet().removeIf(path -> !paths.add(path));
-        FileQueue queue = new FileQueue(further, fresh);
+        FileQueue queue = new FileQueue(files, fresh);
         started.add(new Started(queue, ForkJoinTask.adapt(queue::write).fork()));
     }
 

@@ -37,16 +37,25 @@ public final class ResultFiles {
      * The files that need no page. If there are several variants, the files of each are in a folder with its name.
      */
     public static SortedMap<String, Content> ofRuns(Report report, ScenarioTexts texts) {
+        SortedMap<String, Content> files = ofVerdicts(report, texts);
+        boolean several = report.variants().size() > 1;
+        for (Judged judged : report.variants()) {
+            files.putAll(ofRun(judged.run(), judged.variant().name(), several));
+        }
+        return files;
+    }
+
+    /** The verdicts, and the scenarios that repeat them. */
+    public static SortedMap<String, Content> ofVerdicts(Report report, ScenarioTexts texts) {
         ResultFiles result = new ResultFiles();
         boolean several = report.variants().size() > 1;
         result.add(SCENARIO, several ? texts.whole() : only(report, texts));
         result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
-        for (Judged judged : report.variants()) {
-            String name = judged.variant().name();
-            if (several) {
+        if (several) {
+            for (Judged judged : report.variants()) {
+                String name = judged.variant().name();
                 result.add(name + "/" + SCENARIO, texts.variant(name));
             }
-            result.files.putAll(ofRun(judged.run(), name, several));
         }
         return result.files;
     }

@@ -30,15 +30,16 @@ public final class ResultWriter {
             Report report, Loaded loaded, String request, Path folder, Rendering rendering)
             throws CannotWriteException {
         try (ResultDraft draft = ResultFolder.draft(folder, report.scenario().name())) {
-            write(report, loaded, request, draft, rendering);
+            draft.start(ResultFiles.ofRuns(report, texts(loaded)));
+            draft.finish(() -> ResultFiles.ofPage(report, request, rendering));
         }
     }
 
-    /** Writes the rest of a result folder. */
-    public static void write(
+    /** Writes the rest of a result folder, after {@link #start}. */
+    public static void finish(
             Report report, Loaded loaded, String request, ResultDraft draft, Rendering rendering)
             throws CannotWriteException {
-        draft.start(ResultFiles.ofRuns(report, texts(loaded)));
+        draft.start(ResultFiles.ofVerdicts(report, texts(loaded)));
         draft.finish(() -> ResultFiles.ofPage(report, request, rendering));
     }
 

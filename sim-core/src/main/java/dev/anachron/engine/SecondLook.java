@@ -120,7 +120,11 @@ public final class SecondLook {
         return watched(run, setup, wanted, SimTime.NEVER);
     }
 
-    /** The same, if no moment after this one is wanted. A long run is then repeated only in part. */
+    /**
+     * The run with the states of its nodes, for which a long run is repeated only in part.
+     *
+     * @param untilNanos no later moment is wanted
+     */
     public static Run watched(Run run, Setup setup, LongPredicate wanted, long untilNanos) {
         Protocol protocol = setup.cluster().protocol();
         if (protocol.repeatability() == Protocol.Repeatability.NONE) {

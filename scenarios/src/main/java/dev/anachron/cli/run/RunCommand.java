@@ -212,7 +212,7 @@ public final class RunCommand extends Subcommand {
         EarlierFiles earlier = EarlierFiles.in(folder);
         try {
             if (noReport) {
-                ResultWriter.write(report, loaded, request, draft, Rendering.NOTHING);
+                ResultWriter.finish(report, loaded, request, draft, Rendering.NOTHING);
             } else {
                 showAndWrite(report, loaded, request, draft);
             }
@@ -252,7 +252,7 @@ public final class RunCommand extends Subcommand {
             throws CannotWriteException {
         try {
             Report shown = Runs.shown(report).withSets(arguments.sets);
-            ResultWriter.write(shown, loaded, request, draft, charts.rendering());
+            ResultWriter.finish(shown, loaded, request, draft, charts.rendering());
         } catch (OutOfMemoryError e) {
             draft.close();
             Path folder = folder(loaded);

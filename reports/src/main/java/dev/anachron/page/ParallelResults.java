@@ -6,12 +6,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The results of two long tasks, which two processors can compute. */
-final class Both<A, B> {
+final class ParallelResults<A, B> {
     private @Nullable A first;
     private @Nullable B second;
 
     /** Uses a stream, since the compiler for browsers has no other parallel tasks. */
-    Both(Supplier<A> one, Supplier<B> other) {
+    ParallelResults(Supplier<A> one, Supplier<B> other) {
         List.<Runnable>of(() -> first = one.get(), () -> second = other.get()).parallelStream()
                 .forEach(Runnable::run);
     }

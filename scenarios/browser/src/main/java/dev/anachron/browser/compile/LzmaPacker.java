@@ -8,11 +8,11 @@ import java.nio.file.StandardCopyOption;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.LZMAOutputStream;
 
-/** Packs a file with LZMA: {@code Pack FROM TO PRESET}. The target is there whole or not at all. */
-final class Pack {
+/** Packs a file with LZMA: {@code LzmaPacker FROM TO PRESET}. The target is there whole or not at all. */
+final class LzmaPacker {
     private static final int WINDOW = 1 << 22;
 
-    private Pack() {}
+    private LzmaPacker() {}
 
     public static void main(String[] args) throws Exception {
         Path from = Path.of(args[0]);
