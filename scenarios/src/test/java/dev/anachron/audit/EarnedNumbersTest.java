@@ -90,6 +90,13 @@ class EarnedNumbersTest {
     }
 
     @Test
+    void aStoreThatAcknowledgesWritesLateIsNotReadOnly() throws Exception {
+        assertThat(WriteOutage.longest(
+                        RightAnswersTest.judged("late-writes", "base").dossier()))
+                .isEmpty();
+    }
+
+    @Test
     void noLossIsNoNewsWithoutAWrite() {
         Ran ran = Ran.of(
                 "run",

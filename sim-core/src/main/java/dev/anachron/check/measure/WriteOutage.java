@@ -10,9 +10,13 @@ import dev.anachron.base.Statement;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.history.Operation;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,10 +43,32 @@ public record WriteOutage(NodeId client, Interval time) {
                                 .with(all.stream().filter(WriteOutage::writes).toList())
                                 .byClient())
                 .byClient().entrySet().stream()
-                        .flatMap(client -> client.getValue().stream()
-                                .filter(time -> time.nanos() >= Outages.NOTABLE_NANOS)
-                                .map(time -> new WriteOutage(client.getKey(), time)))
+                        .flatMap(client ->
+                                betweenLateWrites(client.getKey(), client.getValue(), part))
+                        .filter(one -> one.time.nanos() >= Outages.NOTABLE_NANOS)
                         .filter(one -> one.hasReads(all) && !one.hasBlackout(part));
+    }
+
+    /** A write that missed its deadline ends no outage, but it shows that the store was not read-only. */
+    private static Stream<WriteOutage> betweenLateWrites(
+            NodeId client, List<Interval> outages, Dossier part) {
+        SortedSet<Long> acknowledged = part.byClient().getOrDefault(client, List.of()).stream()
+                .filter(one -> one.ok() && writes(one) && !one.command().locks())
+                .map(Operation::returnedNanos)
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<Interval> times = new ArrayList<>();
+        for (Interval outage : outages) {
+            long fromNanos = outage.fromNanos();
+            for (long atNanos : acknowledged.tailSet(fromNanos)) {
+                if (atNanos >= outage.toNanos()) {
+                    break;
+                }
+                times.add(new Interval(fromNanos, atNanos));
+                fromNanos = atNanos;
+            }
+            times.add(new Interval(fromNanos, outage.toNanos()));
+        }
+        return times.stream().map(time -> new WriteOutage(client, time));
     }
 
     /** A store without any running node is not read-only. */
