@@ -23,6 +23,13 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
                 : judge(number, run);
     }
 
+    /** Whether a number is within the limit only so far, since the run ended before the measured time did. */
+    public boolean isUndecided(double number, Dossier run) {
+        return !Double.isNaN(number)
+                && kept.test(number)
+                && !measure.marking(number, run).meets(kept);
+    }
+
     /** Judges a number that is already known. */
     public Verdict judge(double number, Dossier run) {
         if (measure.marking(number, run).meets(kept)) {

@@ -218,7 +218,7 @@ public record Counterfactual(
         /** It broke with another kind of evidence, or by far less. */
         OTHERWISE,
         KEPT,
-        /** A checker exceeded its budget, the run its events, or a node failed. */
+        /** A checker exceeded its budget, the run its events, a node failed, or the run ended too soon. */
         UNDECIDED
     }
 
@@ -267,7 +267,10 @@ public record Counterfactual(
             Dossier dossier = new Dossier(run.history(), run.trace());
             double number = limit.measure().measure(dossier);
             if (Double.isNaN(number) || limit.kept().test(number)) {
-                return run.trace().aftermath().storm() == null ? Answer.KEPT : Answer.UNDECIDED;
+                return run.trace().aftermath().storm() == null
+                                && !limit.isUndecided(number, dossier)
+                        ? Answer.KEPT
+                        : Answer.UNDECIDED;
             }
             return asBad.test(number) && alike.test(dossier) ? Answer.BROKEN : Answer.OTHERWISE;
         }

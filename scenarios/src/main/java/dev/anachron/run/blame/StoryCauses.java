@@ -136,6 +136,7 @@ public final class StoryCauses {
                                                 Counterfactual.of(finding, judged)
                                                         .limit(),
                                                 number,
+                                                other,
                                                 ended.verdicts().get(finding.checker())),
                                         shown(measure(finding, judged), number, other));
                             })
@@ -151,11 +152,12 @@ public final class StoryCauses {
                 .orElse(Measurement.exactly(compared));
     }
 
-    private static Status status(@Nullable Limit limit, double number, @Nullable Verdict verdict) {
+    private static Status status(
+            @Nullable Limit limit, double number, Dossier run, @Nullable Verdict verdict) {
         if (verdict != null) {
             return verdict.status();
         }
-        return Double.isNaN(number)
+        return Double.isNaN(number) || (limit != null && limit.isUndecided(number, run))
                 ? Status.UNKNOWN
                 : limit != null && limit.kept().test(number) ? Status.VALID : Status.INVALID;
     }

@@ -3,7 +3,9 @@ package dev.anachron.run.blame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Simulation;
+import dev.anachron.explain.Causes;
 import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
@@ -121,6 +123,27 @@ class OutagesTest {
                 .extracting(Evidence::text)
                 .asString()
                 .endsWith("Without the pause at 1.600 s: a client got no answer for 784 ms, too.");
+    }
+
+    /** Without the pause, only the last 200 ms have no answer, but that outage never ends. */
+    @Test
+    void aRunThatEndsWithinAnOutageDoesNotKeepTheLimit() throws InvalidScenarioException {
+        String yaml = """
+                duration: 3s
+                cluster: { protocol: quorum, nodes: 1 }
+                clients: [{ name: c1, workload: register, rate: 20/s }]
+                faults: [{ at: 1s, for: 1s, pause: n1 }, { at: 2800ms, crash: n1 }]
+                expect: { unavailable-for: "< 300ms" }
+                """;
+        Judged told = StoryCauses.of(run(yaml));
+        Finding outage = told.limits().get(0);
+        Judged crash = run(yaml, "faults=[{ at: 2800ms, crash: n1 }]");
+
+        assertThat(told.causes(outage).reruns())
+                .extracting(Causes.Rerun::status)
+                .containsExactly(Status.VALID, Status.UNKNOWN, Status.INVALID);
+        assertThat(Counterfactual.of(outage, told).of(crash.variant().setup()))
+                .isEqualTo(Answer.UNDECIDED);
     }
 
     /** Otherwise the smallest form of an outage would be one request at the end of a run. */
