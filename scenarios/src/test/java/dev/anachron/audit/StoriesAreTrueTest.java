@@ -177,6 +177,23 @@ class StoriesAreTrueTest {
         assertThat(kinds).containsEntry("Outage", 1);
     }
 
+    /** The outages of two shards overlap, and only one of them answers in between. */
+    @Test
+    void ofTransactionsOnTwoShards() throws InvalidScenarioException {
+        Source source = new Source("shards.yaml", """
+                seed: 57
+                duration: 2s
+                cluster: { protocol: transactions, nodes: 2, shards: 2 }
+                clients: [{ name: c1, workload: { rw-register: { statements: 1 } }, rate: 50/s, timeout: 50ms }]
+                faults: [{ at: 100ms, crash: n2 }, { at: 1500ms, for: 100ms, pause: n1 }]
+                expect: { unavailable-for: "< 300ms" }
+                """);
+        audit("shards", ScenarioLoader.load(source, Overrides.NONE).scenario(), false);
+
+        assertThat(wrong).isEmpty();
+        assertThat(kinds).containsEntry("Outage", 1);
+    }
+
     private void audit(String name, Scenario scenario, boolean withCauses) {
         scenario.variants().forEach(variant -> audit(name, scenario, variant, withCauses));
     }

@@ -157,23 +157,14 @@ public final class Waits {
         return waits(subject, part).stream().max(Comparator.comparingLong(Wait::nanos));
     }
 
-    /** The waits of all clients in one shard. */
+    /** The waits of all clients in one shard, or in all shards of transactions. */
     public static List<Wait> waits(String subject, Dossier part) {
         if (subject.equals("elections")) {
             return reigns(part);
         }
         List<Wait> waits = new ArrayList<>();
         if (!isLatency(subject)) {
-            Outages.of(part).byClient().forEach((client, outages) -> {
-                for (Interval outage : betweenAnswers(outages, client, part)) {
-                    if (subject.equals(TERMINATION)
-                            || !part.load().measuring().hasWindow()
-                            || outage.within(part.load().measuring().window()).nanos() > 0) {
-                        waits.add(new Wait(
-                                client, request(subject, client, outage, part), outage.toNanos()));
-                    }
-                }
-            });
+            part.parts().forEach(shard -> waits.addAll(inOutages(subject, shard)));
         }
         if (subject.equals("availability") || subject.equals("unavailable-for")) {
             return waits;
@@ -181,6 +172,30 @@ public final class Waits {
         long longestNanos = longestNanos(waits);
         slowest(subject, part).filter(wait -> wait.nanos() > longestNanos).ifPresent(waits::add);
         return waits;
+    }
+
+    private static List<Wait> inOutages(String subject, Dossier shard) {
+        List<Wait> waits = new ArrayList<>();
+        Outages.of(shard).byClient().forEach((client, outages) -> {
+            for (Interval outage : betweenAnswers(outages, client, shard)) {
+                if (subject.equals(TERMINATION)
+                        || !shard.load().measuring().hasWindow()
+                        || outage.within(shard.load().measuring().window()).nanos() > 0) {
+                    waits.add(new Wait(
+                            client, request(subject, client, outage, shard), outage.toNanos()));
+                }
+            }
+        });
+        return waits;
+    }
+
+    /** Whether a shard gave a client no answer during all this time. */
+    public static boolean isSilent(Dossier shard, NodeId client, Interval time) {
+        return betweenAnswers(
+                        Outages.of(shard).byClient().getOrDefault(client, List.of()), client, shard)
+                .stream()
+                .anyMatch(wait ->
+                        wait.fromNanos() <= time.fromNanos() && time.toNanos() <= wait.toNanos());
     }
 
     /** An answer that was on its way when all nodes went down ends no outage, but it ends its client's wait. */

@@ -4,7 +4,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Deadline;
-import dev.anachron.check.measure.Outages;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Copy;
@@ -296,10 +296,7 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
     /** A story of transactions covers all shards, of which only one may have been silent. */
     private String shard() {
         return story.part.parts().stream()
-                .filter(part -> Outages.of(part)
-                        .byClient()
-                        .getOrDefault(client, List.of())
-                        .contains(time))
+                .filter(part -> Waits.isSilent(part, client, time))
                 .findFirst()
                 .orElse(story.part)
                 .shard()
