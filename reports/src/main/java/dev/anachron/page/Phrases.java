@@ -68,6 +68,8 @@ final class Phrases {
             Map.entry("stable-latency.max", "until all reads show an item, at most"),
             Map.entry("siblings.max", "values in one answer"),
             Map.entry("staleness.max", "out of date at most"),
+            Map.entry("staleness.p50", "out of date, in the median"),
+            Map.entry("staleness.p99", "out of date, at the 99th percentile"),
             Map.entry("staleness.versions.max", "versions behind at most"),
             Map.entry("fresh-after.p99", "until 99 % of reads see a write"),
             Map.entry("fresh-after.p999", "until 99.9 % of reads see a write"),

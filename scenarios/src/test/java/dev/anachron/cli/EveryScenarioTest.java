@@ -96,7 +96,8 @@ class EveryScenarioTest {
         String said = Transcripts.said(
                         "anachron run " + scenario + " --no-report --out result", ran)
                 .replace(result.toString(), "result")
-                .replace("Report: result/report.html\n", "");
+                .replace("Report: result/report.html\n", "")
+                .replaceAll("(?m)^(Latency|Staleness): result/charts/.*\\.png\n", "");
         Transcripts.compare("run/" + scenario + ".txt", said);
         OneJudge.agrees(result);
     }

@@ -109,6 +109,9 @@ public final class MeasureSentences {
                 value == 0
                         ? "no answer was out of date"
                         : "answers were up to " + amount + " out of date";
+            case "staleness.p50" -> "the median staleness of old answers was " + amount;
+            case "staleness.p99" ->
+                "the 99th percentile of the staleness of old answers was " + amount;
             case "missing-money" ->
                 value == 0
                         ? "no money was lost"

@@ -64,7 +64,8 @@ final class SideLabels {
         Box plot = place.plot();
         double row = Math.min(ROW, plot.height() / Math.max(1, sorted.size()));
         double[] heights = new double[sorted.size()];
-        double free = plot.y();
+        // The names of faults are above the plot.
+        double free = plot.y() + row / 2;
         for (int i = 0; i < heights.length; i++) {
             heights[i] = Math.max(free, place.y(sorted.get(i).y));
             free = heights[i] + row;
@@ -79,7 +80,8 @@ final class SideLabels {
             Lettering look = Lettering.of(Math.min(size, row - 1), false, label.role);
             Position at = new Position(plot.right() + GAP, heights[i] + 4.5);
             canvas.text(look, Anchor.START, at.x(), at.y(), label.words);
-            Position wanted = new Position(plot.right(), place.y(label.y));
+            Position wanted =
+                    new Position(plot.right(), Math.max(plot.y() + row / 2, place.y(label.y)));
             if (Math.abs(wanted.y() - heights[i]) > 2) {
                 canvas.line(
                         new Style.Paint(label.role, Pen.THIN),
