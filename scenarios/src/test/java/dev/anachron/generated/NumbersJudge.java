@@ -133,7 +133,7 @@ final class NumbersJudge implements Judge {
         }
     }
 
-    /** How many of these changes had reached all replicas only after the last read began, by the nodes' own values. */
+    /** How many of these changes reached all replicas for good only after the last read began, by the nodes' own values. */
     private static long late(
             List<Operation> changes, Map<String, Operation> lastReads, Result result) {
         Run run = Simulation.of(result.setup(), result.run().seed())
@@ -145,10 +145,13 @@ final class NumbersJudge implements Judge {
                     Map<NodeId, Long> sinceNanos = new HashMap<>();
                     for (States.LocalValue held : run.states().values()) {
                         Value value = held.value();
-                        if (held.key().equals(key)
-                                && value != null
-                                && Recount.shows(value, change)) {
+                        if (!held.key().equals(key) || value == null) {
+                            continue;
+                        }
+                        if (Recount.shows(value, change)) {
                             sinceNanos.putIfAbsent(held.node(), held.atNanos());
+                        } else {
+                            sinceNanos.remove(held.node());
                         }
                     }
                     return sinceNanos
