@@ -17,7 +17,9 @@ import dev.anachron.explain.RollCall;
 import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Texts;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
@@ -26,7 +28,6 @@ import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,11 +3,10 @@ package dev.anachron.page;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
-import dev.anachron.scenario.Expectation;
-
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The answers to clients in the whole run.
@@ -21,26 +20,6 @@ import java.util.Optional;
  */
 record Answers(Status status, long reads, long staleReads, long oldestNanos, boolean inverted) {
     private static final String LINEARIZABLE = "linearizable";
-
-    /**
-     * The promise that the scenario is about: the first that a variant should break; otherwise the
-     * first that should hold and is not a safety property; otherwise linearizability.
-     */
-    static String promise(List<Judged> variants) {
-        return subjects(variants, Expectation.Violated.class)
-                .or(() -> subjects(variants, Expectation.Holds.class))
-                .orElse(LINEARIZABLE);
-    }
-
-    private static Optional<String> subjects(
-            List<Judged> variants, Class<? extends Expectation.Demand> demand) {
-        return variants.stream()
-                .flatMap(judged -> judged.variant().expectations().stream())
-                .filter(e -> demand.isInstance(e.demand()))
-                .map(Expectation::subject)
-                .filter(subject -> !Findings.SAFETY.contains(subject))
-                .findFirst();
-    }
 
     static Answers of(Judged judged) {
 

@@ -2,15 +2,17 @@ package dev.anachron.page;
 
 import dev.anachron.history.Operation;
 import dev.anachron.page.Reply.Part;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Phrases;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
 import dev.anachron.scenario.Sentence.Words;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,19 +24,17 @@ import java.util.Optional;
  */
 final class AuthorTemplates {
     private final Report report;
-    private final Subject subject;
 
-    private AuthorTemplates(Report report, Subject subject) {
+    private AuthorTemplates(Report report) {
         this.report = report;
-        this.subject = subject;
     }
 
     /**
      * The sentences that are true for this run; none if the first is not, since the others follow
      * it.
      */
-    static List<Part> of(Report report, Subject subject) {
-        AuthorTemplates spoken = new AuthorTemplates(report, subject);
+    static List<Part> of(Report report) {
+        AuthorTemplates spoken = new AuthorTemplates(report);
         List<Part> parts = new ArrayList<>();
         for (Sentence sentence : report.scenario().told().answer()) {
             List<Part> filled = spoken.filled(sentence);
@@ -124,7 +124,7 @@ final class AuthorTemplates {
 
     private Optional<String> party(Judged judged, String role) {
         Optional<Operation> wrong =
-                Focus.of(judged, subject).flatMap(focus -> Optional.ofNullable(focus.wrong()));
+                Focus.of(judged).flatMap(focus -> Optional.ofNullable(focus.wrong()));
         return role.equals(Sentence.CLIENT)
                 ? wrong.map(operation -> operation.client().name())
                 : wrong.flatMap(operation -> Optional.ofNullable(operation.servedBy()))

@@ -6,9 +6,12 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Measures;
 import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Phrases;
 import dev.anachron.report.Report;
-
+import dev.anachron.report.Subjects;
+import dev.anachron.report.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +30,7 @@ final class ComparisonSentences {
 
     /** The numbers that may tell variants apart whose results are the same. */
     private static final List<String> COSTS = List.of(
-            Subject.OUTAGE,
+            Subjects.OUTAGE,
             "latency.write.p50",
             "latency.read.p50",
             "latency.write.p99",

@@ -2,8 +2,6 @@ package dev.anachron.page;
 
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
-import dev.anachron.check.Measure;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
@@ -12,18 +10,18 @@ import dev.anachron.explain.copy.QuorumSets;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.explain.transaction.TransactionStories;
 import dev.anachron.page.Reply.Part;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Limits;
+import dev.anachron.report.Phrases;
 import dev.anachron.report.Report;
 import dev.anachron.report.RerunSentences;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.Texts;
 import dev.anachron.scenario.Setup;
-
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The answer without an author: the reason in one variant, its result, and that of the others. */
@@ -40,68 +38,18 @@ final class DerivedAnswer {
     DerivedAnswer(Report report, Subject subject) {
         this.report = report;
         this.subject = subject;
-        this.main = report.variants().get(mainVariant(report, subject));
+        this.main = report.main();
         this.mark = VariantHeadline.of(main, subject, report);
         this.asked = subject.in(main).name();
         this.others = new ComparisonSentences(report, subject, main);
     }
 
-    /**
-     * The index of the variant to tell: the first that goes wrong; else the scenario as written, if it shows a number that
-     * it was meant to; else that with the worst number, or one with a story.
-     */
-    static int mainVariant(Report report, Subject subject) {
-        List<Judged> all = report.variants();
-        List<VariantHeadline> marks = all.stream()
-                .map(one -> VariantHeadline.of(one, subject, report))
-                .toList();
-        List<Integer> indexes = IntStream.range(0, all.size()).boxed().toList();
-        Comparator<Integer> worstFirst = Comparator.comparingDouble(
-                        (Integer i) -> merit(all.get(i), subject))
-                .thenComparing(i -> Focus.of(all.get(i), subject, marks.get(i)).isEmpty())
-                .thenComparing(i -> i);
-        return indexes.stream()
-                .filter(i -> marks.get(i).wrong())
-                .findFirst()
-                .or(() -> all.get(0).unanswered().stream()
-                        .filter(limit -> limit.checker().equals(subject.name()))
-                        .findFirst()
-                        .map(limit -> 0))
-                .or(() -> indexes.stream().min(worstFirst))
-                .orElseThrow();
-    }
-
-    /** The greater, the better; NaN, which sorts last, if the subject has no number. */
-    private static double merit(Judged judged, Subject subject) {
-        double value = Findings.compared(judged, subject.name());
-        return Limits.measure(subject.name()).filter(Measure::moreIsBetter).isPresent()
-                ? value
-                : -value;
-    }
-
     List<Part> parts() {
-        return finding().map(this::told).or(this::ofLatency).orElseGet(this::uneventful);
+        return finding().map(this::told).orElseGet(this::uneventful);
     }
 
-    /** Without a question or any harm, the latency is what tells variants apart. */
-    private Optional<List<Part>> ofLatency() {
-        return others.cost()
-                .filter(cost -> Waits.isLatency(cost) && asked.equals(Subject.OUTCOME))
-                .map(cost -> new DerivedAnswer(report, Subject.named(cost)).parts());
-    }
-
-    /** A question about a cost is not answered by a violation that its author did not ask about. */
     private Optional<Finding> finding() {
-        boolean cost = Findings.measured(main, asked).isPresent() && !Phrases.counts(asked);
-        return ReportSummary.askedNumber(main, report.scenario())
-                .or(() -> Focus.of(main, subject, mark)
-                        .map(Focus::finding)
-                        .filter(one -> !cost
-                                || one.checker().equals(asked)
-                                || (Focus.isAboutMain(main)
-                                        && (report.scenario().told().about().isEmpty()
-                                                || main.findings().contains(one)))))
-                .or(() -> cost || mark.wrong() ? main.explainedNumber(asked) : Optional.empty());
+        return Optional.ofNullable(report.summary().variant(main).finding());
     }
 
     private List<Part> told(Finding finding) {
@@ -117,7 +65,7 @@ final class DerivedAnswer {
 
         boolean answered = direct
                 ? outcome.isEmpty() || !addsNumber()
-                : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
+                : List.of(Subjects.OUTCOME, Subjects.PROMISES).contains(asked);
         // Beside other variants, an error needs no more room: its card has the count and further
         // harm.
         boolean brief = (direct || finding.checker().equals(Phrases.toldBy(asked)))
@@ -182,9 +130,9 @@ final class DerivedAnswer {
     /** The sentence about a long outage; empty if there is none, or one as long is told. */
     private String outageBeyond(long toldNanos) {
         long nanos = VariantHeadline.outageNanos(main);
-        return nanos > toldNanos && !List.of(Subject.OUTAGE, Subject.OUTCOME).contains(asked)
+        return nanos > toldNanos && !List.of(Subjects.OUTAGE, Subjects.OUTCOME).contains(asked)
                 ? "a client got no answer in time for "
-                        + main.measured(Subject.OUTAGE).result().marked(Texts.span(nanos)) + "."
+                        + main.measured(Subjects.OUTAGE).result().marked(Texts.span(nanos)) + "."
                 : "";
     }
 
@@ -195,7 +143,7 @@ final class DerivedAnswer {
     /** Whether the subject's number says more than the story of one case. */
     private boolean addsNumber() {
         double number = Findings.number(main, asked);
-        return !asked.equals(Subject.OUTAGE)
+        return !asked.equals(Subjects.OUTAGE)
                 && !asked.equals("elections")
                 && !Double.isNaN(number)
                 && number != 0
@@ -229,9 +177,9 @@ final class DerivedAnswer {
     /** The outage or the abort with which the store kept its promise. */
     private Optional<String> price() {
         Narrator narrator = new Narrator(main.dossier());
-        return Focus.incident(main, Subject.named(Subject.OUTCOME))
+        return main.explainedNumber("aborts")
                 .or(() -> VariantHeadline.silenceNanos(main) > 0
-                        ? main.explainedNumber(Subject.OUTAGE)
+                        ? main.explainedNumber(Subjects.OUTAGE)
                         : Optional.empty())
                 .map(main::claims)
                 .or(() -> Optional.of(TransactionStories.ofScript(main.dossier())))

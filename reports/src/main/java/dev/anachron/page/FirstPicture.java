@@ -7,9 +7,12 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.PictureSubject;
+import dev.anachron.picture.view.summary.PictureSubjects;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.player.Recording;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Subjects;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +44,17 @@ public final class FirstPicture {
             Recording recording,
             @Nullable Focus focus,
             VariantView.Why told,
-            Subject subject,
+            String subject,
             VariantHeadline mark) {
-        PictureSubject plot = Focus.plot(judged, focus, told, subject, mark);
+        long sinceNanos = told.steps().isEmpty() ? 0 : told.steps().get(0).atNanos();
+        PictureSubject plot = PictureSubjects.of(
+                judged, focus, sinceNanos, subject, mark.wrong() ? mark.brief() : "");
         List<Claim> story = focus == null ? List.of() : judged.claims(focus.finding());
         return StoryDiagram.of(
                         judged,
                         story.isEmpty() ? TransactionStories.ofScript(judged.dossier()) : story)
                 .or(() -> Optional.of(judged.dossier())
-                        .filter(run -> SubjectSelector.ofWholeRun(subject.in(judged)))
+                        .filter(run -> Subjects.isOfWholeRun(subject))
                         .map(StoryDiagram::ofWholeRun))
                 .map(diagram -> SummaryPicture.of(recording, plot, diagram, mark.wrong()))
                 .orElseGet(() -> SummaryPicture.of(

@@ -1,13 +1,18 @@
 package dev.anachron.page;
 
 import dev.anachron.history.Operation;
+import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.player.Film.Again;
 import dev.anachron.player.Film.Moment;
 import dev.anachron.player.Film.Sentence;
 import dev.anachron.player.FilmRecorder;
 import dev.anachron.player.Highlights;
 import dev.anachron.player.RecordingWindows;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
+import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.Texts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -67,7 +72,7 @@ public final class HighlightSelector {
                     .filter(evidence -> evidence.operation() >= 0)
                     .forEach(evidence -> marks.put(evidence.operation(), Highlights.PROOF));
         }
-        Focus.highlights(judged.dossier(), focus)
+        CloseUp.highlights(judged.dossier(), focus)
                 .stale()
                 .forEach(id -> marks.put(id, Highlights.OLD));
         Operation missed = focus == null ? null : focus.missed();

@@ -12,11 +12,12 @@ import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.report.Findings;
 import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
-
+import dev.anachron.report.Texts;
 import java.util.ArrayList;
 import java.util.List;
 

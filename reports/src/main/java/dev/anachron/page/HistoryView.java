@@ -13,10 +13,12 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.summary.SummaryPicture;
+import dev.anachron.report.Findings;
 import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-
+import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

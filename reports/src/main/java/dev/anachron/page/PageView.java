@@ -3,12 +3,13 @@ package dev.anachron.page;
 import dev.anachron.base.Counts;
 import dev.anachron.page.VariantView.Reference;
 import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Texts;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -178,10 +179,10 @@ public record PageView(
     }
 
     private static PageView of(Report report, Function<Film, String> films, boolean saved) {
-        String promise = Answers.promise(report.variants());
-        Subject subject = Subject.of(report.scenario());
+        String promise = report.summary().promise();
+        Subject subject = Subject.of(report);
         Reply reply = Reply.of(report, subject);
-        Reference reference = reference(report, subject);
+        Reference reference = reference(report);
         long events = eventsOfEach(report.variants().size());
         // Each section takes long, and none depends on another: all processors work on them.
         // TeaVM, which compiles this for browsers, lacks IntStream.parallel().
@@ -200,7 +201,7 @@ public record PageView(
                             saved,
                             Distinction.of(judged, report));
                     VariantHeadline mark = VariantHeadline.of(judged, subject, report);
-                    return VariantView.of(judged, scene, promise, subject, mark, reference, films);
+                    return VariantView.of(judged, scene, report.summary(), mark, reference, films);
                 })
                 .toList();
         long vacuous =
@@ -224,17 +225,8 @@ public record PageView(
                 subject,
                 reply,
                 SidesView.of(report),
-                pictured(report, subject, variants));
-    }
-
-    /** A derived answer tells of one variant, so the picture must show that one. */
-    private static SubjectSelector.Choice pictured(
-            Report report, Subject subject, List<VariantView> variants) {
-        if (!AuthorTemplates.of(report, subject).isEmpty()) {
-            return SubjectSelector.choice(report, subject, variants);
-        }
-        return new SubjectSelector.Choice(
-                variants.get(DerivedAnswer.mainVariant(report, subject)).row().anchor());
+                new SubjectSelector.Choice(
+                        variants.get(report.summary().main()).row().anchor()));
     }
 
     private static Badge met(Report report) {
@@ -246,19 +238,16 @@ public record PageView(
                 : Badge.bad("some expectation not met");
     }
 
-    /** The decisive moment of the first variant that broke a promise. */
-    private static @Nullable Reference reference(Report report, Subject subject) {
-        for (Judged judged : report.variants()) {
-            Optional<Focus> focus =
-                    Focus.of(judged, subject, VariantHeadline.of(judged, subject, report));
-            if (focus.isPresent()) {
-                return new Reference(
-                        judged,
-                        focus.get().finding(),
-                        focus.get().span(judged.run().simulatedNanos()),
-                        focus.get().wrong());
-            }
-        }
-        return null;
+    /** The decisive moment of the main variant, with which the others are compared. */
+    private static @Nullable Reference reference(Report report) {
+        Judged main = report.main();
+        return report.summary()
+                .focus(main)
+                .map(focus -> new Reference(
+                        main,
+                        focus.finding(),
+                        CloseUp.span(focus, main.run().simulatedNanos()),
+                        focus.wrong()))
+                .orElse(null);
     }
 }

@@ -5,8 +5,10 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
+import dev.anachron.picture.view.timeline.CloseUp;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
-
+import dev.anachron.report.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -23,7 +25,7 @@ final class PrecedingAnswer {
         }
         Run run = judged.run();
         long begins = why.steps().get(0).atNanos();
-        SortedSet<Integer> marked = Focus.highlights(judged.dossier(), focus).stale();
+        SortedSet<Integer> marked = CloseUp.highlights(judged.dossier(), focus).stale();
         return run.history().operations().stream()
                 .filter(one -> one.ok() && one.returnedNanos() < begins)
                 .filter(one -> one.client().equals(wrong.client()))

@@ -3,9 +3,9 @@ package dev.anachron.page;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Report;
+import dev.anachron.report.Texts;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -7,7 +7,6 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +57,7 @@ public record Reply(String word, List<Part> parts, String more) {
         if (report.variants().isEmpty()) {
             return new Reply("", List.of(new Part("Nothing ran.", "")), "");
         }
-        List<Part> spoken = AuthorTemplates.of(report, subject);
+        List<Part> spoken = AuthorTemplates.of(report);
         Reply reply = spoken.isEmpty() ? derived(report, subject) : apart(spoken);
         return new Reply(
                 reply.word,

@@ -5,9 +5,13 @@ import dev.anachron.check.FailureCount;
 import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Phrases;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.TwoHolders;
 import dev.anachron.report.UnspreadWrites;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +24,9 @@ final class ResultSentences {
 
     /** The value of a measure, or the state of a promise. */
     static String clause(Judged judged, String subject) {
-        if (subject.equals(Subject.OUTCOME)) {
+        if (subject.equals(Subjects.OUTCOME)) {
             return unharmed(judged);
-        } else if (subject.equals(Subject.PROMISES)) {
+        } else if (subject.equals(Subjects.PROMISES)) {
             List<Judged.Finding> atStake = Findings.atStake(judged);
             return Stream.of(Status.INVALID, Status.UNKNOWN)
                     .flatMap(status -> Findings.names(atStake, status).stream())
@@ -75,7 +79,7 @@ final class ResultSentences {
 
     private static String silence(Judged judged, long nanos) {
         return MeasureSentences.clause(
-                Subject.OUTAGE, SimTime.toMillis(nanos), "ms", judged.dossier());
+                Subjects.OUTAGE, SimTime.toMillis(nanos), "ms", judged.dossier());
     }
 
     /** The clause with what it must not hide: grave harm, the lack of a test, or an outage. */
@@ -88,7 +92,7 @@ final class ResultSentences {
 
     static Optional<String> reservation(Judged judged, Subject subject, VariantHeadline mark) {
         Subject asked = subject.in(judged);
-        Optional<Harm> harm = subject.name().equals(Subject.OUTCOME)
+        Optional<Harm> harm = subject.name().equals(Subjects.OUTCOME)
                 ? Harm.of(judged).stream()
                         .filter(one -> one.isLasting() && !one.isAbout(asked.name()))
                         .findFirst()

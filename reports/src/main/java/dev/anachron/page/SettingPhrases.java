@@ -7,10 +7,10 @@ import dev.anachron.base.Enumerations;
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
+import dev.anachron.report.Texts;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.fault.Trigger;
 import dev.anachron.network.Topology;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Texts;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
 import dev.anachron.scenario.Setup.Cluster;

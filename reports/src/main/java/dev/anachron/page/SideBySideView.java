@@ -5,7 +5,7 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.VerdictView;
 import dev.anachron.picture.figure.Aligned;
 import dev.anachron.picture.figure.Figure;
-
+import dev.anachron.report.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

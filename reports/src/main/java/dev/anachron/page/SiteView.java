@@ -5,7 +5,7 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
-
+import dev.anachron.report.Texts;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;

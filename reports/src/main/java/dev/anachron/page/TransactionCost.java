@@ -1,6 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Texts;
 
 /**
  * The cost of transactions in a variant, as texts.

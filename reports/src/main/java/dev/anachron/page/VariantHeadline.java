@@ -12,12 +12,18 @@ import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Phrases;
 import dev.anachron.report.Report;
+import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.Texts;
+import dev.anachron.report.TwoHolders;
 import dev.anachron.report.UnspreadWrites;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -131,7 +137,7 @@ public record VariantHeadline(String value, String what, String but, String styl
     /** Answered reads can make a store look available that took no writes for much longer. */
     private static String readOnly(Judged judged, Subject asked) {
         boolean aboutAnswers =
-                List.of("availability", "unavailable-for", Subject.OUTCOME).contains(asked.name());
+                List.of("availability", "unavailable-for", Subjects.OUTCOME).contains(asked.name());
         return WriteOutage.longest(judged.dossier())
                 .map(outage -> outage.time().nanos())
                 .filter(nanos -> aboutAnswers
@@ -187,7 +193,7 @@ public record VariantHeadline(String value, String what, String but, String styl
     }
 
     private static String silenceText(Judged judged, long nanos) {
-        return judged.measured(Subject.OUTAGE).result().marked(Texts.span(nanos));
+        return judged.measured(Subjects.OUTAGE).result().marked(Texts.span(nanos));
     }
 
     private static VariantHeadline money(long missing) {
@@ -225,10 +231,10 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     private static VariantHeadline bare(Judged judged, Subject asked) {
         String subject = asked.name();
-        if (subject.equals(Subject.PROMISES)) {
+        if (subject.equals(Subjects.PROMISES)) {
             return promises(judged);
         }
-        if (subject.equals(Subject.OUTCOME)) {
+        if (subject.equals(Subjects.OUTCOME)) {
             return unharmed(judged);
         }
         if (Phrases.counts(subject)) {
@@ -268,7 +274,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                         : new VariantHeadline(number, what, "", GOOD);
             }
             case INVALID -> {
-                long back = SimilarViolations.back(judged, asked);
+                long back = SimilarViolations.back(judged);
                 yield back > 0
                         ? new VariantHeadline(Long.toString(back), Kind.BACK.counted(back), "", BAD)
                         : promise(judged, promise, status);

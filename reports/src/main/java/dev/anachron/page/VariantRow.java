@@ -3,10 +3,12 @@ package dev.anachron.page;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Phrases;
+import dev.anachron.report.Texts;
 import dev.anachron.scenario.Expectation.Written;
-
 import java.util.List;
 
 /** The row of a variant in the comparison table, as texts. */

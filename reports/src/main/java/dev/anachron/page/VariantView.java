@@ -18,24 +18,28 @@ import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.summary.SummaryPicture;
+import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.picture.view.timeline.Highlights;
 import dev.anachron.picture.view.timeline.OperationTimeline;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmRecorder;
 import dev.anachron.player.Recording;
 import dev.anachron.report.BlameText;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Odds.Turn;
 import dev.anachron.report.Placement;
+import dev.anachron.report.RunSummary;
 import dev.anachron.report.Steps;
+import dev.anachron.report.Texts;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Told;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -226,8 +230,6 @@ public record VariantView(
      * Creates a section.
      *
      * @param scene the number and context of the section
-     * @param promise the promise that the scenario is about
-     * @param subject the subject of the question
      * @param mark the mark of the variant
      * @param reference the violation in another variant, to compare the same moment; null for none
      * @param films converts a film into the text for the page
@@ -235,18 +237,13 @@ public record VariantView(
     static VariantView of(
             Judged judged,
             Scene scene,
-            String promise,
-            Subject subject,
+            RunSummary summary,
             VariantHeadline mark,
             @Nullable Reference reference,
             Function<Film, String> films) {
-        // A derived answer also explains a number within its limit, and story and picture follow
-        // it.
-        Focus focus = Focus.of(judged, subject, mark)
-                .or(() -> scene.told().answer().isEmpty()
-                        ? Focus.ofNumber(judged, subject)
-                        : Optional.empty())
-                .orElse(null);
+        String promise = summary.promise();
+        String subject = summary.variant(judged).subject();
+        Focus focus = summary.focus(judged).orElse(null);
         Why told = focus != null
                 ? why(judged, focus)
                 : mark.wrong()
@@ -381,10 +378,9 @@ public record VariantView(
     }
 
     /** The explanation of an error that breaks no promise. */
-    private static Why unpromised(Judged judged, Subject subject) {
+    private static Why unpromised(Judged judged, String subject) {
         boolean kept = Findings.names(judged.findings(), Status.INVALID).isEmpty();
-        String heading =
-                Texts.sentence(ResultSentences.clause(judged, subject.in(judged).name()));
+        String heading = Texts.sentence(ResultSentences.clause(judged, subject));
         return new Why(
                 "Why it broke",
                 kept
@@ -424,9 +420,9 @@ public record VariantView(
     private static Timeline timeline(
             Judged judged, @Nullable Focus focus, @Nullable TimeSpan reference) {
         Run run = judged.run();
-        Highlights highlights = Focus.highlights(judged.dossier(), focus);
+        Highlights highlights = CloseUp.highlights(judged.dossier(), focus);
         TimeSpan span = focus != null
-                ? focus.span(run.simulatedNanos())
+                ? CloseUp.span(focus, run.simulatedNanos())
                 : reference == null ? null : reference.widened(0, run.simulatedNanos());
         String overview = Svg.render(OperationTimeline.overview(judged, highlights, span));
         if (span == null || span.lengthNanos() == 0) {

@@ -31,8 +31,6 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.Storm;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -327,7 +325,7 @@ public record Judged(
     }
 
     /** Whether the variant expects the promise to hold. */
-    private boolean isUnmet(Finding finding) {
+    boolean isUnmet(Finding finding) {
         return expectations.stream()
                 .anyMatch(one ->
                         one.refuted() && one.expectation().subject().equals(finding.checker()));
@@ -458,20 +456,15 @@ public record Judged(
                         && e.subject().equals(checker));
     }
 
-    /**
-     * The main violation: preferably one that breaks an expectation, then one that the scenario expects, then an outage, then a
-     * violation of linearizability.
-     */
+    /** The main violation: the first that the table of the run lists. */
     public Optional<Finding> mostTelling() {
-        Stream<Finding> broken = findings.stream()
-                .filter(f -> f.verdict().status() == Verdict.Status.INVALID)
-                .filter(f -> !f.verdict().evidence().isEmpty());
-        return Stream.concat(broken, limits().stream())
-                .min(Comparator.comparing((Finding f) -> !isUnmet(f))
-                        .thenComparing(f -> !f.checker().equals(Storm.PROMISE))
-                        .thenComparing(f -> !expectsBroken(f.checker()))
-                        .thenComparing(f -> !Waits.isAbout(f.checker()))
-                        .thenComparing(f -> !f.checker().equals("linearizable")));
+        return violations().stream().findFirst();
+    }
+
+    /** The broken promises and exceeded limits, ranked for the finding that is shown. */
+    List<Finding> violations() {
+        return ViolationRanking.of(
+                this, selected == null ? variant.setup().measuring().about() : selected.checker());
     }
 
     /** The operations that prove the finding, in reading order. */

@@ -1,7 +1,6 @@
 package dev.anachron.report;
 
 import dev.anachron.scenario.Scenario;
-
 import java.util.List;
 
 /**
@@ -15,6 +14,7 @@ import java.util.List;
  * @param variants the variants that ran; the first is the scenario without changes
  * @param sets the changes that the command makes to the scenario, each as {@code path=value}
  * @param jars those that the command was given
+ * @param summary what the variants show
  */
 public record Report(
         Scenario scenario,
@@ -24,7 +24,12 @@ public record Report(
         String commandOfAll,
         List<Judged> variants,
         List<String> sets,
-        List<JarChecksum> jars) {
+        List<JarChecksum> jars,
+        RunSummary summary) {
+    public Report {
+        variants = summary.applyTo(variants);
+    }
+
     /** A report whose command changes nothing. */
     public Report(
             Scenario scenario,
@@ -33,7 +38,16 @@ public record Report(
             String command,
             String commandOfAll,
             List<Judged> variants) {
-        this(scenario, seed, version, command, commandOfAll, variants, List.of(), List.of());
+        this(
+                scenario,
+                seed,
+                version,
+                command,
+                commandOfAll,
+                variants,
+                List.of(),
+                List.of(),
+                RunSummary.of(scenario, variants));
     }
 
     /** A report whose command selects no variants. */
@@ -52,7 +66,13 @@ public record Report(
                 commandOfAll,
                 variants,
                 List.copyOf(changes),
-                jars);
+                jars,
+                summary);
+    }
+
+    /** The variant that story, answer and first picture are about. */
+    public Judged main() {
+        return variants.get(summary.main());
     }
 
     public boolean met() {

@@ -3,7 +3,6 @@ package dev.anachron.report;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
@@ -11,7 +10,6 @@ import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -80,12 +78,7 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
     }
 
     private double harm(double number) {
-        String measure = judged.causes(finding).measure();
-        return measure.equals("availability")
-                ? 1 - number
-                : Limits.measure(measure).filter(Measure::moreIsBetter).isPresent()
-                        ? 1 / number
-                        : number;
+        return Findings.cost(judged.causes(finding).measure(), number);
     }
 
     private double own() {

@@ -14,19 +14,20 @@ import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Outcome;
-import dev.anachron.page.Findings;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.report.Blame;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Caveat;
 import dev.anachron.report.FaultEffects;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Missed;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
 import dev.anachron.scenario.Drawn;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -59,9 +60,10 @@ public final class ResultJson {
     /**
      * The result for a report page: each variant also has the {@code mark} that the page shows.
      *
-     * @param subject what the scenario's question is about
+     * @param summary made for the whole scenario, even if only one variant ran
      */
-    public static String text(Report report, Subject subject) {
+    public static String text(Report report, RunSummary summary) {
+        Subject subject = Subject.named(summary.subject());
         return node(report, judged -> {
                     VariantHeadline mark = VariantHeadline.of(judged, subject, report);
                     JsonObject node = variant(judged);

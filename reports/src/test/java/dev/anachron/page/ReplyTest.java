@@ -123,6 +123,6 @@ class ReplyTest {
                 written.variants(),
                 new Told(List.of(answer), "", List.of()));
         Report spoken = new Report(told, 7, "", "", report.variants());
-        return Reply.of(spoken, Subject.of(spoken.scenario()));
+        return Reply.of(spoken, Subject.of(spoken));
     }
 }

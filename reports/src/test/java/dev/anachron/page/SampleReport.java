@@ -20,6 +20,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.network.Topology;
 import dev.anachron.protocol.raft.RaftProtocol;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.SampleFaults;
@@ -32,7 +33,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -13,18 +13,18 @@ import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
-import dev.anachron.page.Subject;
 import dev.anachron.page.VariantView;
 import dev.anachron.player.FilmJson;
 import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
 import dev.anachron.result.ResultJson;
 import dev.anachron.run.Embedded;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.teach.course.Goal;
 import dev.anachron.teach.course.Solution;
-
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -70,8 +70,9 @@ public final class Workbench {
         Overrides overrides = request.overrides();
         Overrides all = new Overrides(overrides.sets(), overrides.seed(), List.of());
         // One variant alone does not show the subject of the question.
-        Subject subject = Subject.of(ScenarioLoader.load(request.source(), all).scenario());
-        return ResultJson.text(report(request, false), subject);
+        Scenario whole = ScenarioLoader.load(request.source(), all).scenario();
+        Report report = report(request, false);
+        return ResultJson.text(report, RunSummary.of(whole, report.variants()));
     }
 
     /** The body of the report, and its films. */

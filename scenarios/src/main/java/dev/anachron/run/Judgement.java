@@ -15,7 +15,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.engine.Run;
 import dev.anachron.page.Badge;
-import dev.anachron.page.Findings;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
@@ -31,7 +31,6 @@ import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.trace.Storm;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

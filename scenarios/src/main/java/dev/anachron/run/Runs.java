@@ -6,18 +6,17 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
 import dev.anachron.page.HighlightSelector;
 import dev.anachron.page.PageView;
-import dev.anachron.page.ReportSummary;
 import dev.anachron.player.RecordingWindows;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,13 +96,14 @@ public final class Runs {
             UnaryOperator<Judged> further,
             Maker made) {
         progress.judges();
-        List<Simulated> runs = probed(simulated);
-        List<Judged> judged = Judgement.check(runs).parallelStream()
+        List<Judged> checked = Judgement.check(probed(simulated));
+        RunSummary summary = RunSummary.of(scenario, checked);
+        List<Judged> judged = summary.applyTo(checked).parallelStream()
                 .map(one -> StoryCauses.of(one, scenario))
                 .toList();
         List<Judged> variants = judged.stream().map(further).toList();
         progress.judged();
-        return compose(scenario, variants, made);
+        return compose(scenario, variants, summary, made);
     }
 
     /** The report with the states of nodes, which its page shows. This repeats the runs that were not watched. */
@@ -116,7 +116,8 @@ public final class Runs {
                 report.commandOfAll(),
                 watched(report.variants()),
                 report.sets(),
-                report.jars());
+                report.jars(),
+                report.summary());
     }
 
     /**
@@ -178,17 +179,21 @@ public final class Runs {
      * @param made the version and the command
      */
     public static Report compose(Scenario scenario, List<Judged> variants, Maker made) {
+        return compose(scenario, variants, RunSummary.of(scenario, variants), made);
+    }
+
+    private static Report compose(
+            Scenario scenario, List<Judged> variants, RunSummary summary, Maker made) {
         return new Report(
                 scenario,
                 scenario.seed(),
                 made.version(),
                 made.command(),
                 made.commandOfAll(),
-                variants.stream()
-                        .map(one -> ReportSummary.focused(one, scenario))
-                        .toList(),
+                variants,
                 List.of(),
-                made.jars());
+                made.jars(),
+                summary);
     }
 
     /**

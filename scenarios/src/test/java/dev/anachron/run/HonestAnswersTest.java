@@ -84,7 +84,7 @@ class HonestAnswersTest {
         Report report =
                 report(new Library().find(name), new Overrides(List.of(), null, List.of(variant)));
         VariantHeadline mark =
-                VariantHeadline.of(report.variants().get(0), Subject.of(report.scenario()), report);
+                VariantHeadline.of(report.variants().get(0), Subject.of(report), report);
         assertThat(mark.style() + ": " + mark.text()).isEqualTo(style + ": " + text);
     }
 
@@ -179,7 +179,7 @@ class HonestAnswersTest {
 
     private static String answer(Source source, String... sets) throws Exception {
         Report report = report(source, new Overrides(List.of(sets), null, List.of()));
-        return Reply.of(report, Subject.of(report.scenario())).text();
+        return Reply.of(report, Subject.of(report)).text();
     }
 
     private static Report report(Source source, Overrides overrides) throws Exception {

@@ -1,8 +1,8 @@
 package dev.anachron.scenario;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** A sentence with blanks for values from a run: {@code It lost {lost-writes writes}.} */
 public record Sentence(List<Part> parts) {
@@ -36,7 +36,7 @@ public record Sentence(List<Part> parts) {
 
     /** The variants that the sentence mentions. The scenario as written has an empty name. */
     public Set<String> variants() {
-        Set<String> variants = new TreeSet<>();
+        Set<String> variants = new LinkedHashSet<>();
         for (Part part : parts) {
             if (part instanceof Blank blank) {
                 variants.add(blank.variant());

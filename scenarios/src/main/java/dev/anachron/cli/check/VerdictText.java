@@ -25,7 +25,7 @@ import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.page.Findings;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
 import dev.anachron.run.Judgement;

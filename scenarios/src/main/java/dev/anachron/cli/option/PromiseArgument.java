@@ -8,6 +8,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.NoStorms;
+import dev.anachron.report.RunSummary;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
@@ -28,9 +29,7 @@ public final class PromiseArgument {
             names = "--promise",
             paramLabel = "NAME",
             converter = PromiseConverter.class,
-            description =
-                    "The broken promise to examine; by default the one that the scenario expects"
-                            + " to break.")
+            description = "The broken promise to examine; by default the first that 'run' lists.")
     @Nullable
     String promise;
 
@@ -45,7 +44,7 @@ public final class PromiseArgument {
                 loaded.scenario(),
                 Runs.Simulator.keeping(stores),
                 arguments.headline(terminal, true)));
-        List<Broken> broken = variants.stream()
+        List<Broken> broken = RunSummary.of(loaded.scenario(), variants).applyTo(variants).stream()
                 .flatMap(judged -> broken(judged).map(one -> new Broken(judged, one)).stream())
                 .toList();
         if (broken.isEmpty()) {

@@ -4,18 +4,17 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.page.Distinction;
-import dev.anachron.page.Findings;
 import dev.anachron.page.Reply;
 import dev.anachron.page.ReportSummary;
 import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.page.VariantHeadline;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,7 @@ final class ShortTranscript {
 
     /** Prints everything except the answer. */
     void print() {
-        String main = summary.mainVariant().variant().name();
+        String main = report.main().variant().name();
         report.variants()
                 .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
         printTable();
@@ -75,7 +74,7 @@ final class ShortTranscript {
         layout.line("");
         LoadNotices.identical(report).forEach(notice -> layout.line(terminal.doubtful(notice)));
         summary.deadlines().forEach(layout::line);
-        LoadNotices.window(summary.mainVariant())
+        LoadNotices.window(report.main())
                 .ifPresent(time -> layout.line(
                         "Measured " + time + "; promises are judged on the whole run."));
     }
@@ -132,6 +131,10 @@ final class ShortTranscript {
             int open = Findings.names(judged.findings(), Status.UNKNOWN).size();
             return open == 0 ? "none" : terminal.doubtful(open + " undecided");
         }
-        return judged.shown().map(Finding::checker).filter(broken::contains).orElse(broken.get(0));
+        return report.summary().variant(judged).violations().stream()
+                .map(Finding::checker)
+                .filter(broken::contains)
+                .findFirst()
+                .orElse(broken.get(0));
     }
 }

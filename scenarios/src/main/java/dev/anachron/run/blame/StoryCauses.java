@@ -9,7 +9,6 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Causes.Rerun;
-import dev.anachron.page.ReportSummary;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
@@ -46,13 +45,14 @@ public final class StoryCauses {
         return of(judged, judged.explained());
     }
 
-    /** Adds runs without some faults for each story, including that of the number that the scenario is about. */
+    /** Adds runs without some faults for each story, including the one that a generated answer sums up. */
     public static Judged of(Judged judged, Scenario scenario) {
         return of(
                 judged,
                 Stream.concat(
                                 judged.explained().stream(),
-                                ReportSummary.askedNumber(judged, scenario).stream())
+                                Stream.ofNullable(judged.selected())
+                                        .filter(one -> scenario.told().answer().isEmpty()))
                         .distinct()
                         .toList());
     }

@@ -1,7 +1,7 @@
 package dev.anachron.teach.course;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.page.Findings;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;

@@ -5,7 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
-import dev.anachron.page.Findings;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.run.Judgement;
@@ -13,7 +13,6 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Storm;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

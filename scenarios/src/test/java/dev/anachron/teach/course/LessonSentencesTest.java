@@ -85,7 +85,7 @@ class LessonSentencesTest {
                 }
             }
             Report report = new Report(scenario, scenario.seed(), "", "", needed);
-            String answer = Reply.of(report, Subject.of(scenario)).text();
+            String answer = Reply.of(report, Subject.of(report)).text();
             for (Claim claim : claims) {
                 if (answer.contains(claim.words())) {
                     judged++;

@@ -17,7 +17,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -84,9 +83,13 @@ public record Decisive(long atNanos, String words) {
         return StatesAtMoment.of(judged.run(), times).subList(0, times.size() - 1);
     }
 
-    /** {@code linearizable is violated}; empty when every promise was kept. */
+    /** {@code linearizable is violated}, or the number that the story is about; empty without either. */
     public static String broken(Judged judged) {
-        return judged.shown().map(finding -> finding.checker() + " is violated").orElse("");
+        return judged.shown()
+                .map(finding -> judged.findings().contains(finding)
+                        ? finding.checker() + " is violated"
+                        : finding.verdict().reason())
+                .orElse("");
     }
 
     /** The operation or the fact, without the number of its request. */

@@ -14,7 +14,6 @@ import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The operations around a violation, in every variant on a common time axis. */
 public final class SameMomentComparison extends AbstractChart implements Comparison {
@@ -55,7 +55,7 @@ public final class SameMomentComparison extends AbstractChart implements Compari
     }
 
     /**
-     * The violation in the first variant that has one.
+     * The violation in the main variant, or else in the first that has one.
      *
      * @param proof the operations that prove it
      */
@@ -101,7 +101,7 @@ public final class SameMomentComparison extends AbstractChart implements Compari
 
     @Override
     public Optional<Figure> draw(Report report) {
-        return report.variants().stream()
+        return Stream.concat(Stream.of(report.main()), report.variants().stream())
                 .flatMap(judged -> breach(judged).stream())
                 .findFirst()
                 .map(breach -> draw(

@@ -1,15 +1,14 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import dev.anachron.check.Checkers;
 import dev.anachron.check.SelectedMeasure;
-
 import java.util.List;
 import java.util.Map;
 
 /** Short names of measures and promises for headings. */
-final class Phrases {
+public final class Phrases {
     /** The measure of money that is gone from a bank, or has appeared in it. */
-    static final String MONEY = "missing-money";
+    public static final String MONEY = "missing-money";
 
     /** Errors that are counted: the name of one, of several, and the promise that they break. */
     private static final Map<String, Fault> FAULTS = Map.ofEntries(
@@ -166,18 +165,18 @@ final class Phrases {
     }
 
     /** Whether the measure counts errors. */
-    static boolean counts(String measure) {
+    public static boolean counts(String measure) {
         return FAULTS.containsKey(measure);
     }
 
     /** {@code old answers}; {@code old answer} if the number is 1. */
-    static String counted(String measure, long count) {
+    public static String counted(String measure, long count) {
         Fault fault = FAULTS.get(measure);
         return fault == null ? measure : count == 1 ? fault.one() : fault.several();
     }
 
     /** The promise that such an error breaks; empty if there is none. */
-    static String promiseOf(String measure) {
+    public static String promiseOf(String measure) {
         Fault fault = FAULTS.get(measure);
         return fault == null ? "" : fault.promise();
     }
@@ -186,13 +185,13 @@ final class Phrases {
      * The promise whose violation explains best how such errors happened. A promise explains
      * itself.
      */
-    static String toldBy(String subject) {
+    public static String toldBy(String subject) {
         String promise = subject.equals(MONEY) ? "constant-total" : promiseOf(subject);
         return LOSSES.contains(subject) ? "durability" : promise.isEmpty() ? subject : promise;
     }
 
     /** The text after the number: {@code elections won}, or {@code election won} after a 1. */
-    static String after(String measure, double value) {
+    public static String after(String measure, double value) {
         String words = after(SelectedMeasure.wholeOf(measure)) + SelectedMeasure.suffix(measure);
         return value == 1 ? SINGULAR.getOrDefault(measure, words) : words;
     }
@@ -219,12 +218,12 @@ final class Phrases {
         return NUMBERS.getOrDefault(measure, "(" + Numbers.words(measure) + ")");
     }
 
-    static String kept(String promise) {
+    public static String kept(String promise) {
         Outcome outcome = PROMISES.get(promise);
         return outcome == null ? "kept " + spaced(promise) : outcome.kept();
     }
 
-    static String broken(String promise) {
+    public static String broken(String promise) {
         Outcome outcome = PROMISES.get(promise);
         return outcome == null ? "broke " + spaced(promise) : outcome.broken();
     }
@@ -234,7 +233,15 @@ final class Phrases {
         return Checkers.isOfSteps(promise) ? "the rule " + promise : promise.replace('-', ' ');
     }
 
-    static String words(String subject) {
+    public static String words(String subject) {
         return FAULTS.containsKey(subject) ? counted(subject, 2) : Numbers.words(subject);
+    }
+
+    /** The measure that counts the violations of a promise, or else the promise itself. */
+    public static String countOf(String promise) {
+        return FAULTS.keySet().stream()
+                .filter(one -> promiseOf(one).equals(promise))
+                .findFirst()
+                .orElse(promise);
     }
 }

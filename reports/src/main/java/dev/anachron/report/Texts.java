@@ -1,4 +1,4 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
@@ -6,7 +6,6 @@ import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -14,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats numbers and lists for the page, independently of the default locale. */
-final class Texts {
+public final class Texts {
     /** The text for a missing number. */
-    static final String NOTHING = "–";
+    public static final String NOTHING = "–";
 
     /** Shorter times have more decimals. */
     private static final double FEW_MILLIS = 10;
@@ -29,7 +28,7 @@ final class Texts {
     private Texts() {}
 
     /** A length of time with few digits: {@code 3.9 s}, {@code 240 ms}. */
-    static String span(long nanos) {
+    public static String span(long nanos) {
         if (nanos >= 999_500_000) {
             return Digits.fixed(nanos / 1e9, 1) + " s";
         }
@@ -40,7 +39,7 @@ final class Texts {
      * The first sentences of a text, at least one and usually no more than this many characters. A
      * heading such as "The remedy." does not count as one.
      */
-    static String opening(String text, int longest) {
+    public static String opening(String text, int longest) {
         Matcher end = SENTENCE_END.matcher(text);
         int kept = 0;
         while (end.find() && (kept < HEADING || end.end() <= longest)) {
@@ -49,7 +48,7 @@ final class Texts {
         return kept == 0 ? text.strip() : text.substring(0, kept).strip();
     }
 
-    static String millis(double millis) {
+    public static String millis(double millis) {
         if (Double.isNaN(millis)) {
             return NOTHING;
         }
@@ -60,7 +59,7 @@ final class Texts {
     }
 
     /** A whole number without decimals, a fraction of one with four, others with two. */
-    static String number(double number) {
+    public static String number(double number) {
         if (Double.isNaN(number)) {
             return NOTHING;
         }
@@ -71,12 +70,12 @@ final class Texts {
     }
 
     /** A percentage. It is 100 % or 0 % only if it is exact. */
-    static String percent(double share) {
+    public static String percent(double share) {
         return percent(share, "> ", "< ");
     }
 
     /** The same with other words before a bound. */
-    static String percent(double share, String above, String below) {
+    public static String percent(double share, String above, String below) {
         if (Double.isNaN(share)) {
             return NOTHING;
         }
@@ -91,7 +90,7 @@ final class Texts {
     }
 
     /** A number with its unit, for tables of measures. */
-    static String quantity(double value, String unit) {
+    public static String quantity(double value, String unit) {
         if (Double.isNaN(value)) {
             return NOTHING;
         }
@@ -104,19 +103,19 @@ final class Texts {
     }
 
     /** {@code 9 operations: 7 ok, 1 failed, 1 of unknown outcome}. */
-    static String outcomes(History history, String noun) {
+    public static String outcomes(History history, String noun) {
         return Counts.of(history.operations().size(), noun) + ": " + history.count(Outcome.OK)
                 + " ok, " + history.count(Outcome.FAIL) + " failed, " + history.count(Outcome.INFO)
                 + " of unknown outcome";
     }
 
     /** {@code ‘a’, ‘b’ and ‘c’}. */
-    static String names(List<String> names) {
+    public static String names(List<String> names) {
         return Enumerations.all(names.stream().map(n -> "‘" + n + "’").toList());
     }
 
     /** A name from code as words: {@code messagesDropped} is {@code messages dropped}. */
-    static String words(String camelCase) {
+    public static String words(String camelCase) {
         return camelCase
                 .codePoints()
                 .mapToObj(c -> Character.isUpperCase(c)
@@ -128,24 +127,24 @@ final class Texts {
     /**
      * The text with a full stop at its end. The first letter stays, since it may belong to a name.
      */
-    static String closed(String text) {
+    public static String closed(String text) {
         boolean open = !text.isEmpty() && ".!?".indexOf(text.charAt(text.length() - 1)) < 0;
         return open ? text + "." : text;
     }
 
     /** The text with a capital letter and a full stop. */
-    static String sentence(String text) {
+    public static String sentence(String text) {
         return text.isEmpty() ? text : capital(closed(text));
     }
 
-    static String capital(String text) {
+    public static String capital(String text) {
         return text.isEmpty()
                 ? text
                 : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     /** The phrase after "the", unless it begins with a number. */
-    static String definite(String phrase) {
+    public static String definite(String phrase) {
         return phrase.isEmpty() || Character.isDigit(phrase.charAt(0)) ? phrase : "the " + phrase;
     }
 }

@@ -1,20 +1,18 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
+import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
-import dev.anachron.report.RerunSentences;
 import dev.anachron.scenario.Expectation;
-
 import java.util.List;
 import java.util.Optional;
 
 /** Finds verdicts and numbers by name. Those that a run does not have are left out. */
 public final class Findings {
     /** The five properties of the Raft paper (Figure 3), by the names of their checkers. */
-    static final List<String> SAFETY = List.of(
+    public static final List<String> SAFETY = List.of(
             "election-safety",
             "leader-append-only",
             "log-matching",
@@ -29,7 +27,7 @@ public final class Findings {
                 .findFirst();
     }
 
-    static Optional<Status> status(Judged judged, String checker) {
+    public static Optional<Status> status(Judged judged, String checker) {
         return named(judged, checker).map(finding -> finding.verdict().status());
     }
 
@@ -53,12 +51,12 @@ public final class Findings {
     }
 
     /** Whether there are findings, and all of them hold. */
-    static boolean allHold(List<Finding> findings) {
+    public static boolean allHold(List<Finding> findings) {
         return !findings.isEmpty() && names(findings, Status.VALID).size() == findings.size();
     }
 
     /** Whether it is a violation with evidence. */
-    static boolean isProven(Finding finding) {
+    public static boolean isProven(Finding finding) {
         return finding.verdict().status() == Status.INVALID
                 && !finding.verdict().evidence().isEmpty();
     }
@@ -69,7 +67,7 @@ public final class Findings {
     }
 
     /** The promises that the variant's expectations name, and the safety properties, without numbers. */
-    static List<Finding> atStake(Judged judged) {
+    public static List<Finding> atStake(Judged judged) {
         List<String> named = judged.variant().expectations().stream()
                 .filter(e -> !e.demand().aboutNumber())
                 .map(Expectation::subject)
@@ -81,7 +79,7 @@ public final class Findings {
     }
 
     /** The safety properties that were checked; none if no node can lead. */
-    static List<Finding> safety(Judged judged) {
+    public static List<Finding> safety(Judged judged) {
         if (!judged.hasRoles()) {
             return List.of();
         }
@@ -91,7 +89,7 @@ public final class Findings {
     }
 
     /** A latency for a table or a mark, in which requests without an answer count. */
-    static String latency(Judged judged, String measure) {
+    public static String latency(Judged judged, String measure) {
         return ShownLatency.of(measure, judged.dossier())
                 .map(ShownLatency::value)
                 .map(one -> one.over() ? one.text() : Texts.millis(one.millis()))
@@ -99,12 +97,20 @@ public final class Findings {
     }
 
     /** The number by which variants are compared. A latency is infinite if its request got no answer. */
-    static double compared(Judged judged, String measure) {
+    public static double compared(Judged judged, String measure) {
         boolean open =
                 measured(judged, measure).filter(one -> one.result().atLeast()).isPresent();
         return RerunSentences.compared(
                 measure,
                 open ? Double.POSITIVE_INFINITY : number(judged, measure),
                 judged.dossier());
+    }
+
+    /** A measure's value on a scale on which more is worse, and 0 is perfect. */
+    static double cost(String measure, double value) {
+        return Limits.measure(measure)
+                .filter(Measure::moreIsBetter)
+                .map(one -> Double.isFinite(one.most()) ? one.most() - value : 1 / value)
+                .orElse(value);
     }
 }

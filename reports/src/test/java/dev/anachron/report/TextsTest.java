@@ -1,4 +1,4 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,10 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
-import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -18,9 +16,9 @@ import java.util.Optional;
  * @param later the next holder's request
  * @param heardNanos when the last holder gave up; {@link SimTime#NEVER} if it did not
  */
-record TwoHolders(Operation earlier, Operation later, long heardNanos) {
+public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
     /** The first time that this happened in a run. */
-    static Optional<TwoHolders> of(Judged judged) {
+    public static Optional<TwoHolders> of(Judged judged) {
         List<Operation> all = judged.run().history().operations();
         List<Operation> granted = all.stream()
                 .filter(one -> one.ok() && one.command() instanceof Command.Acquire)
@@ -63,7 +61,7 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
     }
 
     /** Whether clients of the run compete for the lead and not for a lock. */
-    static boolean elect(Judged judged) {
+    public static boolean elect(Judged judged) {
         return judged.run().history().operations().stream()
                 .anyMatch(
                         one -> one.command().equals(new Command.Acquire(Command.Acquire.ELECTION)));
@@ -74,12 +72,12 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
     }
 
     /** A few words for a card. */
-    String brief() {
+    public String brief() {
         return "two clients believed that they " + (lead() ? "led" : "had the lock");
     }
 
     /** The clients and times as a clause. */
-    String clause() {
+    public String clause() {
         return brief() + ": " + later.client() + " took over at "
                 + SimTime.moment(later.returnedNanos())
                 + ", and " + earlier.client()

@@ -1,12 +1,10 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import dev.anachron.base.Command;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.workload.username.UsernameWorkload;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param subject the name of the promise or measure
  */
-record Harm(String subject) {
+public record Harm(String subject) {
     private static final String DURABILITY = "durability";
 
     /** Harm that lasts and that clients see, the gravest first. */
@@ -76,7 +74,7 @@ record Harm(String subject) {
             List.of("lost-additions", "lost-items", "returned-items");
 
     /** All harm of a run, the gravest first. Promises without a rank come last. */
-    static List<Harm> of(Judged judged) {
+    public static List<Harm> of(Judged judged) {
         return Stream.concat(ORDER.stream(), judged.findings().stream().map(Finding::checker))
                 .distinct()
                 .filter(subject -> happened(judged, subject))
@@ -116,7 +114,7 @@ record Harm(String subject) {
     }
 
     /** Whether the promise was put to the test and held. */
-    static boolean isKept(Judged judged, String promise) {
+    public static boolean isKept(Judged judged, String promise) {
         return Findings.named(judged, promise)
                 .filter(one ->
                         one.verdict().status() == Status.VALID && one.verdict().tested())
@@ -127,7 +125,7 @@ record Harm(String subject) {
      * The harm that a variant's card must mention besides its answer to the question: grave harm,
      * or else the promise that it is meant to break, or else any other.
      */
-    static Optional<Harm> besides(Judged judged, String asked) {
+    public static Optional<Harm> besides(Judged judged, String asked) {
         boolean counted = IN_LAST_READ.contains(asked) && Findings.number(judged, asked) > 0;
         List<Harm> all = of(judged).stream()
                 // Lost writes would only count the same errors again.
@@ -156,21 +154,21 @@ record Harm(String subject) {
     }
 
     /** Whether it is more than a wrong answer. */
-    boolean isGrave() {
+    public boolean isGrave() {
         return isLasting() || RULES.contains(subject);
     }
 
-    boolean isLasting() {
+    public boolean isLasting() {
         return LASTING.contains(subject);
     }
 
     /** The promise whose violation explains it. */
-    String promise() {
+    public String promise() {
         return Phrases.toldBy(subject);
     }
 
     /** Whether a measure or promise names the same harm. */
-    boolean isAbout(String other) {
+    public boolean isAbout(String other) {
         return promise().equals(Phrases.toldBy(other));
     }
 }

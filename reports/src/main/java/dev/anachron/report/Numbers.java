@@ -1,11 +1,10 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import dev.anachron.check.SelectedMeasure;
-
 import java.util.Map;
 
 /** The names of measures in words. */
-final class Numbers {
+public final class Numbers {
     private static final Map<String, String> WORDS = Map.ofEntries(
             Map.entry("unavailable-for", "longest without an answer"),
             Map.entry("converged-after", "well again after"),
@@ -33,7 +32,7 @@ final class Numbers {
     private Numbers() {}
 
     /** {@code latency.write.p95} is the 95th percentile of a write's latency. */
-    static String words(String measure) {
+    public static String words(String measure) {
         return ofAll(SelectedMeasure.wholeOf(measure)) + SelectedMeasure.suffix(measure);
     }
 

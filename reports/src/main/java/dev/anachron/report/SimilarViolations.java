@@ -1,7 +1,6 @@
-package dev.anachron.page;
+package dev.anachron.report;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
@@ -9,12 +8,9 @@ import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
-import dev.anachron.picture.view.summary.PictureSubject.Kind;
-import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,9 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds all operations with the same kind of error, so that pictures can mark each of them. */
-final class SimilarViolations {
+public final class SimilarViolations {
 
-    private static final String DOUBLE_CLAIMS = "double-claims";
+    public static final String DOUBLE_CLAIMS = "double-claims";
 
     private SimilarViolations() {}
 
@@ -39,7 +35,7 @@ final class SimilarViolations {
      * The numbers of these operations: lost writes, reads that went back in time, or else reads
      * that returned an old value.
      */
-    static List<Integer> of(Dossier dossier, @Nullable Focus focus) {
+    public static List<Integer> of(Dossier dossier, @Nullable Focus focus) {
         if (focus != null && focus.finding().verdict().violation() instanceof Violation.LostWrite) {
             return Durability.lost(dossier).stream().map(Operation::id).toList();
         }
@@ -63,7 +59,7 @@ final class SimilarViolations {
     }
 
     /** The operations that such a measure counts; none for other measures and for promises. */
-    static Set<Integer> counted(Dossier dossier, String measure) {
+    public static Set<Integer> counted(Dossier dossier, String measure) {
         return counting(measure)
                 .flatMap(one -> one.errors(dossier).stream())
                 .map(Operation::id)
@@ -71,7 +67,7 @@ final class SimilarViolations {
     }
 
     /** What led to the first of these errors. */
-    static Optional<List<Evidence>> example(Dossier dossier, String measure) {
+    public static Optional<List<Evidence>> example(Dossier dossier, String measure) {
         return counting(measure).map(one -> one.example(dossier)).findFirst();
     }
 
@@ -82,63 +78,24 @@ final class SimilarViolations {
                 .map(CountedErrors.class::cast);
     }
 
-    static Kind kind(Judged judged, Focus focus, Operation wrong) {
-        Dossier dossier = judged.dossier();
-        Violation violation = judged.violation(focus.finding());
-        if (violation instanceof Violation.ReturnedItem) {
-            return Kind.RETURNED;
-        }
-        if (focus.finding().checker().equals(DOUBLE_CLAIMS)
-                || wrong.command() instanceof Command.PutIfAbsent) {
-            return Kind.TWICE;
-        }
-        if (violation instanceof Violation.LostWrite) {
-            return Kind.LOST;
-        }
-        if (violation instanceof Violation.Outage) {
-            return Kind.WAITED;
-        }
-        if (wrong.command() instanceof Command.Transaction) {
-            return Kind.MIXED;
-        }
-        if (!wrong.isRead()) {
-            return Kind.LATE;
-        }
-        if (violation instanceof Violation.Divergence) {
-            return Kind.APART;
-        }
-        if (wrong.value() instanceof Value.Siblings && focus.missed() == null) {
-            return Kind.SEVERAL;
-        }
-        if (back(dossier, focus)) {
-            return Kind.BACK;
-        }
-        if (focus.missed() == null
-                && !focus.finding().checker().equals(NothingLost.BY_FINAL_READS.name())
-                && stale(dossier).stream().noneMatch(id -> id == wrong.id())) {
-            return Kind.IMPOSSIBLE;
-        }
-        return Kind.OLD;
-    }
-
     private static List<Integer> stale(Dossier dossier) {
         return staleReads(dossier).map(Operation::id).toList();
     }
 
-    static Stream<Operation> staleReads(Dossier dossier) {
+    public static Stream<Operation> staleReads(Dossier dossier) {
         return Staleness.of(dossier).stream().filter(ReadStaleness::stale).map(ReadStaleness::read);
     }
 
     /** The number of reads that went back in time, if this is the error in the run; otherwise 0. */
-    static long back(Judged judged, Subject subject) {
-        return Focus.of(judged, subject)
+    public static long back(Judged judged) {
+        return Focus.of(judged)
                 .filter(focus -> focus.wrong() != null && back(judged.dossier(), focus))
-                .map(focus -> Focus.highlights(judged.dossier(), focus).stale().size())
+                .map(focus -> Math.max(1, of(judged.dossier(), focus).size()))
                 .orElse(0);
     }
 
     /** Whether the error is about reads that went back, not about lost writes. */
-    private static boolean back(Dossier dossier, Focus focus) {
+    public static boolean back(Dossier dossier, Focus focus) {
         return focus.finding().checker().equals("monotonic-reads")
                 || (focus.inverted() && stale(dossier).isEmpty());
     }

@@ -1,0 +1,226 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Violation;
+import dev.anachron.check.lost.NothingLost;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.view.summary.PictureSubject.Feat;
+import dev.anachron.picture.view.summary.PictureSubject.Kind;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.MeasureName;
+import dev.anachron.report.Phrases;
+import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.Subjects;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+/** Finds the operations or facts that the picture of a finding shows. */
+public final class PictureSubjects {
+    private static final int TENTH = 10;
+
+    /** What is wrong with the last action that proves a violation. */
+    private static final Map<String, String> CRIES = Map.of(
+            "election-safety", "second leader!",
+            "mutual-exclusion", "two at once!",
+            "agreement", "another value!",
+            "integrity", "changed its mind!",
+            "leader-completeness", "lacks it!",
+            "log-matching", "logs differ!",
+            "single-system-image", "older than before!",
+            "state-machine-safety", "not the same!",
+            "clock-condition", "not later!",
+            "strong-clock-condition", "without knowing of it!");
+
+    private PictureSubjects() {}
+
+    /**
+     * The subject of the run's picture; without a focus, a run without an error.
+     *
+     * @param sinceNanos the beginning of the story
+     * @param count the variant's count of errors in words; empty if it has none
+     */
+    public static PictureSubject of(
+            Judged judged, @Nullable Focus focus, long sinceNanos, String subject, String count) {
+        if (Subjects.isOfWholeRun(subject)) {
+            return PictureSubject.GOOD;
+        }
+        if (focus == null) {
+            return typical(judged, subject);
+        }
+        Operation wrong = focus.wrong();
+        if (wrong == null) {
+            List<Feat> feats = feats(focus.finding());
+            return feats.isEmpty() ? typical(judged, subject) : PictureSubject.of(feats);
+        }
+
+        Kind kind = kind(judged, focus, wrong);
+        Operation missed = kind == Kind.IMPOSSIBLE ? contradicted(judged, focus) : focus.missed();
+        // The number in the picture is the one in the mark, if both count the same errors.
+        boolean counted = Phrases.counts(subject)
+                && (Phrases.toldBy(subject).equals(focus.finding().checker())
+                        || kind == Kind.TWICE);
+        // Of transactions that contradict each other, the last one that only reads shows it best.
+        Operation last = kind == Kind.MIXED
+                ? judged.proof(focus.finding()).stream()
+                        .filter(PictureSubjects::onlyRead)
+                        .max(Comparator.comparing(Operation::returnedNanos))
+                        .orElse(wrong)
+                : wrong;
+        return new PictureSubject(
+                kind,
+                last.id(),
+                missed == null ? -1 : missed.id(),
+                sinceNanos,
+                counted ? count : "");
+    }
+
+    /** The change with which a read cannot be reconciled. */
+    private static @Nullable Operation contradicted(Judged judged, Focus focus) {
+        return judged.proof(focus.finding()).stream()
+                .filter(one -> one.ok() && !one.isRead())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether a transaction committed and wrote nothing. */
+    private static boolean onlyRead(Operation operation) {
+        return operation.ok()
+                && operation.value() instanceof Value.Actions done
+                && done.actions().stream().noneMatch(one -> one.kind().writes());
+    }
+
+    private static Kind kind(Judged judged, Focus focus, Operation wrong) {
+        Dossier dossier = judged.dossier();
+        Violation violation = judged.violation(focus.finding());
+        if (violation instanceof Violation.ReturnedItem) {
+            return Kind.RETURNED;
+        }
+        if (focus.finding().checker().equals(SimilarViolations.DOUBLE_CLAIMS)
+                || wrong.command() instanceof Command.PutIfAbsent) {
+            return Kind.TWICE;
+        }
+        if (violation instanceof Violation.LostWrite) {
+            return Kind.LOST;
+        }
+        if (violation instanceof Violation.Outage) {
+            return Kind.WAITED;
+        }
+        if (wrong.command() instanceof Command.Transaction) {
+            return Kind.MIXED;
+        }
+        if (!wrong.isRead()) {
+            return Kind.LATE;
+        }
+        if (violation instanceof Violation.Divergence) {
+            return Kind.APART;
+        }
+        if (wrong.value() instanceof Value.Siblings && focus.missed() == null) {
+            return Kind.SEVERAL;
+        }
+        if (SimilarViolations.back(dossier, focus)) {
+            return Kind.BACK;
+        }
+        if (focus.missed() == null
+                && !focus.finding().checker().equals(NothingLost.BY_FINAL_READS.name())
+                && SimilarViolations.staleReads(dossier).noneMatch(wrong::equals)) {
+            return Kind.IMPOSSIBLE;
+        }
+        return Kind.OLD;
+    }
+    /** The operation that took as long as the measure says, or else a typical write. */
+    private static PictureSubject typical(Judged judged, String subject) {
+        MeasureName name = MeasureName.of(subject);
+        boolean latency = name.isLatency();
+        if (!latency && !subject.equals("messages-per-operation")) {
+            return PictureSubject.GOOD;
+        }
+        String kind = latency ? name.operation() : "write";
+        Predicate<Operation> asked = one -> one.ok() && one.isRead() == kind.equals("read");
+        List<Operation> sorted = judged.run().history().operations().stream()
+                .filter(asked)
+                .sorted(Comparator.comparing(Operation::latencyNanos))
+                .toList();
+        if (sorted.isEmpty()) {
+            return PictureSubject.GOOD;
+        }
+        double nanos = latency
+                ? Findings.number(judged, subject) * SimTime.MILLI
+                : sorted.get(sorted.size() / 2).latencyNanos();
+        // The page of a long run may have only its beginning.
+        return sorted.stream()
+                .filter(one -> Math.abs(one.latencyNanos() - nanos) <= nanos / TENTH)
+                .min(Comparator.comparing(Operation::id))
+                .map(one -> new PictureSubject(Kind.NOTHING, -1, one.id(), one.invokedNanos(), ""))
+                .orElse(PictureSubject.GOOD);
+    }
+
+    /** The actions of nodes that prove a violation. */
+    private static List<Feat> feats(Finding finding) {
+        List<Evidence> evidence = finding.verdict().evidence();
+        boolean order = finding.checker().equals("state-machine-safety") && evidence.size() == 1;
+        String cry = order ? "out of order!" : CRIES.getOrDefault(finding.checker(), "wrong!");
+        List<Feat> feats = new ArrayList<>();
+        for (int i = 0; i < evidence.size(); i++) {
+            String wrong = i == evidence.size() - 1 ? cry : "";
+            Evidence one = evidence.get(i);
+
+            if (one.noted() != null) {
+                feats.add(feat(one.noted(), wrong));
+            } else if (one.operation() < 0 && !one.parties().isEmpty()) {
+                feats.add(new Feat(
+                        one.atNanos(),
+                        one.parties().get(0).name(),
+                        one.text(),
+                        "",
+                        wrong,
+                        TraceEvent.NO_INPUT));
+            }
+        }
+        return feats;
+    }
+
+    private static Feat feat(Noted noted, String cry) {
+        Fact fact = noted.fact();
+        String decided = "";
+        String does = fact.text();
+        if (fact instanceof Fact.Chosen chosen) {
+            decided = text(chosen.command(), chosen.value());
+            does = "decides: " + decided;
+        } else if (fact instanceof Fact.Apply applied) {
+            does = "executes " + text(applied.command(), applied.content());
+        } else if (fact instanceof Fact.Role role && role.leads()) {
+            does = "is elected " + role.role() + " of " + role.era() + " " + role.epoch();
+        } else if (fact instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN) {
+            String what = lease.lock().equals(Command.Acquire.ELECTION) ? "the lead" : "the lock";
+            does = lease.client().equals(noted.node())
+                    ? "takes " + what
+                    : "gives " + what + " to " + lease.client().name();
+        } else if (fact instanceof Fact.SessionEnds end) {
+            does = "ends session " + end.session() + ":";
+        } else if (fact instanceof Fact.Commit commit) {
+            does = "has committed entry " + commit.index();
+        } else if (fact instanceof Fact.Informed informed && informed.seen() != null) {
+            does = "sees /" + informed.path() + ": " + Value.brief(informed.seen());
+        }
+        String node = noted.node().name();
+        return new Feat(noted.atNanos(), node, node + " " + does, decided, cry, noted.cause());
+    }
+
+    private static String text(@Nullable Command command, Described otherwise) {
+        return command == null ? otherwise.text() : command.text();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.anachron.picture.view.timeline;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.report.Focus;
+import dev.anachron.report.SimilarViolations;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+/** The stretch and the operations that a timeline emphasises for a finding. */
+public final class CloseUp {
+    /** The time shown before and after the proof. */
+    private static final long MARGIN_NANOS = 300 * SimTime.MILLI;
+
+    /**
+     * If the missed operation is further away than this, it is left out, since the bars would be
+     * too small.
+     */
+    private static final long LONGEST_NANOS = 900 * SimTime.MILLI;
+
+    private CloseUp() {}
+
+    /** The stretch to enlarge. */
+    public static TimeSpan span(Focus focus, long runNanos) {
+        Operation wrong = focus.wrong();
+        long atNanos = focus.atNanos();
+        long to = wrong == null ? atNanos : Math.min(wrong.returnedNanos(), atNanos + MARGIN_NANOS);
+        Operation before = focus.missed();
+        boolean near = before != null && atNanos - before.invokedNanos() <= LONGEST_NANOS;
+        long from = near && before != null ? before.invokedNanos() : atNanos;
+        return new TimeSpan(Math.min(from, to), to).widened(MARGIN_NANOS, runNanos);
+    }
+
+    /** The operations that the timelines of a run emphasise. */
+    public static Highlights highlights(Dossier dossier, @Nullable Focus focus) {
+        SortedSet<Integer> stale = new TreeSet<>(SimilarViolations.of(dossier, focus));
+        SortedMap<Integer, String> labels = new TreeMap<>();
+        Highlights.Arrow arrow = null;
+        if (focus != null && focus.wrong() != null) {
+            Operation wrong = focus.wrong();
+            stale.add(wrong.id());
+            Operation missed = focus.missed();
+            labels.put(wrong.id(), wrong.textWithoutClient() + (missed == null ? "" : ": old"));
+            if (missed != null) {
+                if (!missed.client().equals(wrong.client())) { // labels in one lane would collide
+                    labels.put(missed.id(), missed.textWithoutClient() + ": missed");
+                }
+                arrow = new Highlights.Arrow(missed.id(), wrong.id());
+            }
+        }
+        return new Highlights(stale, labels, arrow);
+    }
+}

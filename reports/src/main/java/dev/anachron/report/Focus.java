@@ -1,0 +1,69 @@
+package dev.anachron.report;
+
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Judged.Finding;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The decisive moment of a run that broke a promise.
+ *
+ * @param finding the verdict to show
+ * @param wrong the operation that proves it, usually a read; null for none
+ * @param missed the operation that it should have seen; null for none
+ * @param atNanos the moment
+ */
+public record Focus(
+        Finding finding,
+        @Nullable Operation wrong,
+        @Nullable Operation missed,
+        long atNanos) {
+
+    /** The decisive moment; empty if every promise was kept, or if no proof has a time. */
+    public static Optional<Focus> of(Judged judged) {
+        return judged.shown().map(finding -> of(finding, judged));
+    }
+
+    /** Whether it is about a measure, not about a promise. */
+    public boolean isNumber(Judged judged) {
+        return Findings.measured(judged, finding.checker()).isPresent();
+    }
+
+    /** Whether a promise broke or an error happened, as opposed to a wait or a cost. */
+    public boolean isError(Judged judged) {
+        return !isNumber(judged) || Phrases.counts(finding.checker());
+    }
+
+    public static Focus of(Finding finding, Judged judged) {
+        Operation wrong = judged.wrong(finding).orElse(null);
+        return new Focus(
+                finding,
+                wrong,
+                judged.violation(finding).counterpart().orElse(null),
+                wrong == null
+                        ? finding.verdict().evidence().get(0).atNanos()
+                        : wrong.invokedNanos());
+    }
+
+    /**
+     * Whether a read returned a newer value and a later read an older one, although the write
+     * between them may not have been committed yet: a new-old inversion.
+     */
+    public boolean inverted() {
+        return wrong != null && wrong.isRead() && missed != null && missed.isRead();
+    }
+
+    /** The steps of the story; the evidence if there is none. */
+    public List<Evidence> steps(Judged judged) {
+        List<Evidence> steps = judged.story(finding);
+        return steps.isEmpty() ? finding.verdict().evidence() : steps;
+    }
+
+    /** The verdict in one line. That of a number names its subject itself. */
+    public String heading(Judged judged) {
+        return (isNumber(judged) ? "" : finding.checker() + ": ")
+                + finding.verdict().reason();
+    }
+}

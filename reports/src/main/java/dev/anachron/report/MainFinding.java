@@ -1,0 +1,108 @@
+package dev.anachron.report;
+
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.Violation;
+import dev.anachron.check.measure.ReturnedItems;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.scenario.Told;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+/**
+ * Chooses the finding whose story a variant tells. A question about a cost may have another story than the main violation.
+ *
+ * @param subject what the question means in this run
+ */
+record MainFinding(Judged judged, String subject, Told told) {
+    private static final List<String> LOADS =
+            List.of("throughput", "queue-growth", "longest-queue");
+
+    Optional<Finding> choose(Status status) {
+        return askedCost()
+                .or(() -> violation()
+                        .filter(one -> status != Status.VALID || matters(one))
+                        .filter(this::isTellable))
+                .or(this::incident)
+                .or(() -> told.answer().isEmpty()
+                        ? judged.explainedNumber(subject)
+                        : Optional.empty());
+    }
+
+    /** The cost that {@code about} names. Requests without an answer have no latency to explain, so their outage is told. */
+    private Optional<Finding> askedCost() {
+        if (told.about().isEmpty() || !told.answer().isEmpty() || Phrases.counts(subject)) {
+            return Optional.empty();
+        }
+        boolean waited = Waits.isLatency(subject)
+                || (subject.equals("throughput") && LongestOutage.isLong(judged));
+        return judged.explainedNumber(subject)
+                .or(() -> waited ? judged.explainedNumber(Subjects.OUTAGE) : Optional.empty())
+                .or(() -> LOADS.contains(subject) ? limitingLatency() : Optional.empty());
+    }
+
+    /** A latency explains a throughput or a queue only if requests failed or were skipped. */
+    private Optional<Finding> limitingLatency() {
+        return Stream.of("latency.write.p50", "latency.read.p50")
+                .filter(name -> ShownLatency.of(name, judged.dossier())
+                        .flatMap(ShownLatency::reservation)
+                        .isPresent())
+                .flatMap(name -> judged.explainedNumber(name).stream())
+                .findFirst();
+    }
+
+    private Optional<Finding> violation() {
+        Optional<Finding> first = ViolationRanking.of(judged, subject).stream().findFirst();
+        Set<Integer> errors = SimilarViolations.counted(judged.dossier(), subject);
+        return errors.isEmpty() || first.filter(one -> explains(one, errors)).isPresent()
+                ? first
+                : counted(errors.size());
+    }
+
+    /** A violation that concerns one of the counted errors explains them better than their count does. */
+    private boolean explains(Finding violation, Set<Integer> errors) {
+        return judged.findings().contains(violation)
+                && (violation.checker().equals(Phrases.toldBy(subject))
+                        || (!subject.equals(ReturnedItems.NAME)
+                                && judged.explains(violation)
+                                && judged.proof(violation).stream()
+                                        .anyMatch(one -> errors.contains(one.id()))));
+    }
+
+    private Optional<Finding> counted(int errors) {
+        return SimilarViolations.example(judged.dossier(), subject)
+                .map(example -> Verdict.invalid(
+                        errors + " " + Phrases.counted(subject, errors) + ".", example))
+                .map(verdict -> new Finding(
+                        subject,
+                        Phrases.words(subject),
+                        verdict.with(new Violation.Exceeded(subject))));
+    }
+
+    /** A remedy tells why it worked, unless its other violation is expected or grave. */
+    private boolean matters(Finding violation) {
+        return judged.expectsBroken(violation.checker())
+                || Harm.of(judged).stream().anyMatch(Harm::isGrave);
+    }
+
+    /** An expectation such as "latency above 0 ms" counts as an exceeded limit, but there may be nothing to tell. */
+    private boolean isTellable(Finding finding) {
+        return judged.findings().contains(finding)
+                || judged.wrong(finding).isPresent()
+                || judged.hasStory(finding);
+    }
+
+    /** An outage or an abort answers "What happens?", although it breaks nothing. */
+    private Optional<Finding> incident() {
+        boolean open = subject.equals(Subjects.OUTCOME);
+        if (open && LongestOutage.of(judged).isPresent()) {
+            return judged.explainedNumber(Subjects.OUTAGE);
+        }
+        return open || subject.equals("aborts")
+                ? judged.explainedNumber("aborts")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.anachron.report;
+
+import dev.anachron.scenario.Sentence;
+import dev.anachron.scenario.Told;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+/** Chooses the variant that story, answer and first picture are about. */
+record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) {
+    /** A smaller factor between two costs may be chance. */
+    private static final double CLEARLY_WORSE = 1.5;
+
+    /** The scenario as written, unless only others go wrong or do clearly worse. An author's answer says which others count most. */
+    int index() {
+        List<Integer> all = IntStream.range(0, runs.size()).boxed().toList();
+        List<Integer> named = told.answer().stream()
+                .map(Sentence::variants)
+                .flatMap(Collection::stream)
+                .flatMap(name -> all.stream().filter(i -> variants.get(i).name().equals(name)))
+                .toList();
+        Stream<Integer> compared =
+                told.answer().isEmpty() ? all.stream() : named.stream().limit(1);
+        return Stream.of(all.stream().limit(1), named.stream(), all.stream())
+                .flatMap(some -> some)
+                .filter(i -> variants.get(i).wrong())
+                .findFirst()
+                .or(() -> compared.max(Comparator.comparingDouble(this::cost))
+                        .filter(i -> cost(i) > CLEARLY_WORSE * cost(0)))
+                .orElse(0);
+    }
+
+    /** The greater, the worse for clients. */
+    private double cost(int index) {
+        Judged judged = runs.get(index);
+        String subject = variants.get(index).subject();
+        String measure = Findings.measured(judged, subject).isPresent() ? subject : "availability";
+        double value = Findings.compared(judged, measure);
+        // Without any election there is no leader, which is worse than many elections.
+        if (measure.equals("elections") && value == 0) {
+            return Double.POSITIVE_INFINITY;
+        }
+        return Double.isNaN(value) ? 0 : Findings.cost(measure, value);
+    }
+}

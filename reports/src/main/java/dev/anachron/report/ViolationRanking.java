@@ -1,0 +1,60 @@
+package dev.anachron.report;
+
+import dev.anachron.check.measure.Waits;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.trace.Storm;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Orders the broken promises and exceeded limits of a run. The table lists the first one first, and {@code blame} examines it. */
+final class ViolationRanking {
+    /** The reasons to put a violation first, the strongest first. */
+    private enum Reason {
+        UNMET,
+        STORM,
+        ASKED,
+        EXPECTED,
+        GRAVE,
+        ASKED_LIMIT,
+        WAIT,
+        PROMISE,
+        LIMIT
+    }
+
+    private ViolationRanking() {}
+
+    static List<Finding> of(Judged judged, String subject) {
+        List<Harm> harm = Harm.of(judged);
+        List<String> gravestFirst = harm.stream().map(Harm::promise).toList();
+        return Stream.concat(
+                        judged.findings().stream().filter(Findings::isProven),
+                        judged.limits().stream())
+                .sorted(Comparator.comparing((Finding one) -> reason(one, judged, subject, harm))
+                        .thenComparing(one -> !one.checker().equals(Phrases.toldBy(subject)))
+                        .thenComparing(one -> !gravestFirst.contains(one.checker()))
+                        .thenComparingInt(one -> gravestFirst.indexOf(one.checker())))
+                .toList();
+    }
+
+    private static Reason reason(Finding finding, Judged judged, String subject, List<Harm> harm) {
+        String name = finding.checker();
+        boolean promise = Findings.named(judged, name).isPresent();
+        if (judged.isUnmet(finding)) {
+            return Reason.UNMET;
+        } else if (name.equals(Storm.PROMISE)) {
+            return Reason.STORM;
+        } else if (promise && name.equals(Phrases.toldBy(subject))) {
+            return Reason.ASKED;
+        } else if (judged.expectsBroken(name)) {
+            return Reason.EXPECTED;
+        } else if (harm.stream().anyMatch(one -> one.isGrave() && one.promise().equals(name))) {
+            return Reason.GRAVE;
+        } else if (name.equals(subject)) {
+            return Reason.ASKED_LIMIT;
+        } else if (Waits.isAbout(name)) {
+            return Reason.WAIT;
+        }
+        return promise ? Reason.PROMISE : Reason.LIMIT;
+    }
+}
