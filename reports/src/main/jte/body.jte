@@ -8,9 +8,10 @@
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${page.imprint().scenario()}</p>
 @if(!page.imprint().recorded())<button type="button" class="watch take">Take over</button><a class="watch" href="#${page.shown().row().anchor()}">▶ Watch</a>@endif
 </div>
-<h1>${page.question()}</h1>
+<h1>${page.question().isEmpty() ? page.imprint().scenario() : page.question()}</h1>
 @if(page.imprint().recorded() && !page.story().isEmpty())<p class="cast">@template.prose(parts = page.storyParts())</p>@endif
 @template.reply(page = page)
+@if(page.tableAnswers())@template.numbers(table = page.table())@endif
 @template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
 @if(page.imprint().recorded())
 @template.words(words = page.words())
@@ -21,6 +22,7 @@
 @if(!page.imprint().recorded())@template.setup(page = page)@endif
 </header>
 <main>
+@if(!page.tableAnswers())@template.numbers(table = page.table())@endif
 @for(var variant : ForSupport.of(page.variants()))
 @template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown(), named = !page.unnamed(), stalenessFirst = ChartOrder.stalenessFirst(page))
 @endfor

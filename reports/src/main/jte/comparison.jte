@@ -5,6 +5,7 @@
 <details class="fold" open="${!page.published().rows().isEmpty()}"><summary><h2>${page.variants().size() > 1 ? "All variants" : "Numbers"}</h2></summary>
 @template.charts(pictures = page.shownPictures(), place = "all")
 @if(!page.published().rows().isEmpty())@template.published(published = page.published())@endif
+@if(page.table().parts().isEmpty())
 <details class="more"><summary><h3>Verdicts and numbers in one table</h3></summary>
 <div class="scroll" tabindex="0" role="region" aria-label="Variants side by side">
 <table class="compare">
@@ -24,7 +25,7 @@
 <th scope="col" class="n">Write p99</th>
 @endif
 <th scope="col" class="n">Availability</th>
-<th scope="col" class="n">Longest without an answer</th>
+<th scope="col" class="n">Longest outage</th>
 @if(page.elections())<th scope="col" class="n">Elections</th>@endif
 @if(page.safety())<th scope="col">Safety properties</th>@endif
 </tr></thead>
@@ -61,6 +62,7 @@
 </table>
 </div>
 </details>
+@endif
 @if(page.variants().size() > 1)
 <section class="player" aria-label="The variants over the same time">
 <details class="more" data-whole-run><summary><h3>The same time in every variant</h3></summary>

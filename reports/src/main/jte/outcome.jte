@@ -1,4 +1,4 @@
-@import dev.anachron.page.VariantHeadline
+@import dev.anachron.answer.VariantHeadline
 @import dev.anachron.page.VariantRow
 @param VariantRow row
 !{var mark = row.mark();}

@@ -19,8 +19,8 @@
 <p class="kicker">Anachron · ${page.title()}</p>
 <h1>${page.question()}</h1>
 !{var story = page.summary().design().story();}
-@if(!story.text().isEmpty())<p class="cast">${story.text()}</p>@endif
-<p class="lead">${page.answer()}<span class="second">@if(page.isJudged())@template.badge(badge = page.met()) @endif${page.summary().winners().orElse("")}</span></p>
+@if(!story.text().isEmpty())<p class="lead">${story.text()}</p>@endif
+<p class="${story.text().isEmpty() ? "lead" : "cast"}">${page.answer()} <span class="second">@if(page.isJudged())@template.badge(badge = page.met()) @endif${page.summary().winners().orElse("")}</span></p>
 </header>
 <main>
 !{var charts = page.charts();}
@@ -38,7 +38,7 @@
 </section>@endif
 <section>
 <h2>Details</h2>
-<details class="more" id="answer" open="${charts.isEmpty()}"><summary><h3>Results</h3></summary>
+<details class="more" id="answer" open="${charts.isEmpty() || page.answer().isEmpty()}"><summary><h3>Results</h3></summary>
 <p class="note">Each number is a mean over the seeds. Its interval contains the true mean in about 95 of 100 such sweeps. Percentiles count requests without an answer as the slowest.</p>
 @for(var table : page.tables())
 <div class="scroll" tabindex="0"><table class="sweep results">

@@ -1,6 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.report.SearchOutcome;
 
 /**
@@ -39,5 +41,14 @@ public record Badge(String style, String glyph, String word) {
 
     static Badge met(boolean met) {
         return met ? good("met") : bad("not met");
+    }
+
+    static Badge of(Verdict verdict) {
+        if (ReadsOfRegisters.notJudged(verdict)) {
+            return open("not judged");
+        }
+        return verdict.status() == Status.VALID && !verdict.tested()
+                ? open("holds, untested")
+                : of(verdict.status());
     }
 }

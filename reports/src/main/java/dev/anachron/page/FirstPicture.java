@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.transaction.TransactionStories;

@@ -1,11 +1,10 @@
 package dev.anachron.page;
 
+import dev.anachron.answer.HistoryAnswer;
 import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
-import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
@@ -47,12 +46,12 @@ public final class HistoryView {
     }
 
     private PageView page() {
-        Reply reply = answer.reply();
+        Reply reply = Reply.of(answer.reply());
         return new PageView(
                 answer.question(),
                 reply.text(),
                 String.join(" ", report.source().notes()),
-                badge(answer.explained().verdict()),
+                Badge.of(answer.explained().verdict()),
                 "",
                 "",
                 new PageView.Imprint(
@@ -72,12 +71,7 @@ public final class HistoryView {
 
     private VariantView section() {
         return new VariantView(
-                VariantRow.of(
-                        judged,
-                        ANCHOR,
-                        answer.explained().checker(),
-                        answer.mark(),
-                        Distinction.NONE),
+                VariantRow.of(judged, ANCHOR, answer.explained().checker(), answer.mark()),
                 counts(),
                 proof(),
                 List.of(),
@@ -87,7 +81,7 @@ public final class HistoryView {
                 List.of(),
                 judged.run().faults().stream().map(this::fault).toList(),
                 judged.variant().drawn(),
-                VariantView.VerdictView.of(judged, HistoryView::badge),
+                VariantView.VerdictView.of(judged),
                 judged.measures().stream()
                         .filter(one -> !Double.isNaN(one.value()))
                         .map(VariantView.MeasureView::of)
@@ -183,14 +177,5 @@ public final class HistoryView {
                 Badge.open("not known"),
                 "",
                 Texts.outcomes(new History(meanwhile), noun()));
-    }
-
-    private static Badge badge(Verdict verdict) {
-        if (ReadsOfRegisters.notJudged(verdict)) {
-            return Badge.open("not judged");
-        }
-        return verdict.status() == Status.VALID && !verdict.tested()
-                ? Badge.open("holds, untested")
-                : Badge.of(verdict.status());
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.answer.AuthorTemplates;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;

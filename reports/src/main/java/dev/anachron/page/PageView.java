@@ -1,9 +1,9 @@
 package dev.anachron.page;
 
+import dev.anachron.answer.Answer;
+import dev.anachron.answer.RunTable;
 import dev.anachron.base.Counts;
-import dev.anachron.page.VariantView.Reference;
 import dev.anachron.picture.view.chart.Chart;
-import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
@@ -12,7 +12,6 @@ import dev.anachron.report.Texts;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The whole page as data. A result stores it, so that the page can be created again without a run.
@@ -31,7 +30,8 @@ public record PageView(
         Subject subject,
         Reply reply,
         SidesView sides,
-        SubjectSelector.Choice pictured) {
+        SubjectSelector.Choice pictured,
+        RunTable table) {
 
     /**
      * The greatest number of events in the page, for all variants together. More would make it slow
@@ -41,6 +41,40 @@ public record PageView(
 
     /** The characters of about two lines. */
     private static final int SHORT_STORY = 300;
+
+    /** A page without the table of a run. */
+    public PageView(
+            String question,
+            String answer,
+            String story,
+            Badge met,
+            String asked,
+            String vacuous,
+            Imprint imprint,
+            List<VariantView.Picture> pictures,
+            PublishedView published,
+            List<VariantView> variants,
+            Subject subject,
+            Reply reply,
+            SidesView sides,
+            SubjectSelector.Choice pictured) {
+        this(
+                question,
+                answer,
+                story,
+                met,
+                asked,
+                vacuous,
+                imprint,
+                pictures,
+                published,
+                variants,
+                subject,
+                reply,
+                sides,
+                pictured,
+                RunTable.NONE);
+    }
 
     /** The data that are needed to create the page again. */
     public record Imprint(
@@ -79,6 +113,11 @@ public record PageView(
         return pictures.stream()
                 .filter(picture -> picture.section() != Chart.Section.FILE && picture.hasMarks())
                 .toList();
+    }
+
+    /** Whether the table takes the place of the answer, since nothing was asked and nothing broke. */
+    public boolean tableAnswers() {
+        return reply.parts().isEmpty() && !table.parts().isEmpty();
     }
 
     /** The variants that the player can show. */
@@ -180,9 +219,8 @@ public record PageView(
 
     private static PageView of(Report report, Function<Film, String> films, boolean saved) {
         String promise = report.summary().promise();
-        Subject subject = Subject.of(report);
-        Reply reply = Reply.of(report, subject);
-        Reference reference = reference(report);
+        Subject subject = Subject.named(report.summary().subject());
+        Reply reply = Reply.of(Answer.of(report));
         long events = eventsOfEach(report.variants().size());
         // Each section takes long, and none depends on another: all processors work on them.
         // TeaVM, which compiles this for browsers, lacks IntStream.parallel().
@@ -198,10 +236,8 @@ public record PageView(
                             report.sets(),
                             events,
                             report.scenario().told(),
-                            saved,
-                            Distinction.of(judged, report));
-                    VariantHeadline mark = VariantHeadline.of(judged, subject, report);
-                    return VariantView.of(judged, scene, report.summary(), mark, reference, films);
+                            saved);
+                    return VariantView.of(judged, scene, report, films);
                 })
                 .toList();
         long vacuous =
@@ -226,7 +262,8 @@ public record PageView(
                 reply,
                 SidesView.of(report),
                 new SubjectSelector.Choice(
-                        variants.get(report.summary().main()).row().anchor()));
+                        variants.get(report.summary().main()).row().anchor()),
+                RunTable.of(report, false));
     }
 
     private static Badge met(Report report) {
@@ -236,18 +273,5 @@ public record PageView(
         return report.met()
                 ? Badge.good("every expectation met")
                 : Badge.bad("some expectation not met");
-    }
-
-    /** The decisive moment of the main variant, with which the others are compared. */
-    private static @Nullable Reference reference(Report report) {
-        Judged main = report.main();
-        return report.summary()
-                .focus(main)
-                .map(focus -> new Reference(
-                        main,
-                        focus.finding(),
-                        CloseUp.span(focus, main.run().simulatedNanos()),
-                        focus.wrong()))
-                .orElse(null);
     }
 }

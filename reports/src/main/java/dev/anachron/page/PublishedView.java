@@ -8,7 +8,6 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -119,13 +118,9 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                 published
                         .map(one -> Texts.quantity(one.value(), measured.unit()))
                         .orElse(""),
-                published.map(one -> difference(measured.value(), one.value())).orElse(""),
+                published
+                        .map(one -> Texts.difference(measured.value(), one.value()))
+                        .orElse(""),
                 VariantRow.expected(judged, name));
-    }
-
-    /** In percent of the published number; empty if they cannot be compared. */
-    public static String difference(double measured, double published) {
-        double share = measured / published - 1;
-        return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f %%", share * 100) : "";
     }
 }

@@ -1,12 +1,11 @@
 package dev.anachron.page;
 
-import dev.anachron.base.Counts;
-import dev.anachron.base.SimTime;
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Phrases;
+import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Expectation.Written;
 import java.util.List;
@@ -53,7 +52,7 @@ public record VariantRow(
 
         /** The line in words: {@code aborted attempts: at least 1}. */
         public String words() {
-            return Phrases.words(written.subject()) + ": " + written.demandInWords();
+            return Subject.named(written.subject()).words() + ": " + written.demandInWords();
         }
 
         /** The demand without its subject. */
@@ -70,9 +69,7 @@ public record VariantRow(
         if (!distinction.phrases().isEmpty()) {
             return distinction.sentence();
         }
-        return changes.isEmpty()
-                ? "The set-up as written."
-                : "The set-up with " + Counts.of(changes.size(), "change") + ".";
+        return changes.isEmpty() ? "The set-up as written." : String.join("; ", changes);
     }
 
     /** The first sentences of the story. */
@@ -109,12 +106,7 @@ public record VariantRow(
         return !List.of("0", Texts.NOTHING).contains(elections);
     }
 
-    static VariantRow of(
-            Judged judged,
-            String anchor,
-            String promise,
-            VariantHeadline mark,
-            Distinction distinction) {
+    static VariantRow of(Judged judged, String anchor, String promise, VariantHeadline mark) {
         return new VariantRow(
                 anchor,
                 judged.variant().name(),
@@ -129,24 +121,20 @@ public record VariantRow(
                 Findings.latency(judged, "latency.read.p99"),
                 Findings.latency(judged, "latency.write.p99"),
                 Texts.percent(Findings.number(judged, "availability")),
-                wait(Findings.number(judged, "unavailable-for")),
+                Findings.text(judged, Subjects.OUTAGE),
                 Texts.number(Findings.number(judged, "elections")),
                 safety(judged),
                 expected(judged),
                 mark,
                 TransactionCost.of(judged),
-                distinction,
+                Distinction.NONE,
                 new VendorDepartures(judged.variant().departures()));
     }
 
-    private static String wait(double millis) {
-        return Double.isNaN(millis)
-                ? Texts.millis(millis)
-                : Texts.span((long) (millis * SimTime.MILLI));
-    }
-
     private static Badge verdict(Judged judged, String checker) {
-        return Findings.status(judged, checker).map(Badge::of).orElse(NOT_CHECKED);
+        return Findings.named(judged, checker)
+                .map(one -> Badge.of(one.verdict()))
+                .orElse(NOT_CHECKED);
     }
 
     /** One badge for all promises in the variant's expectations, and the safety properties. */

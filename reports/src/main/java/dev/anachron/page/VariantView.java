@@ -1,18 +1,16 @@
 package dev.anachron.page;
 
+import dev.anachron.answer.ResultSentences;
+import dev.anachron.answer.Story;
+import dev.anachron.answer.VariantHeadline;
+import dev.anachron.answer.WhyItHeld;
 import dev.anachron.base.Command;
-import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
-import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
@@ -28,11 +26,11 @@ import dev.anachron.report.BlameText;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Odds.Turn;
 import dev.anachron.report.Placement;
+import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Texts;
@@ -98,6 +96,19 @@ public record VariantView(
      */
     public record Why(String title, String heading, List<Step> steps) {
         static final Why NONE = new Why("", "", List.of());
+
+        static Why of(Story story) {
+            return new Why(
+                    story.title(),
+                    story.heading(),
+                    story.steps().stream()
+                            .map(s -> Step.of(
+                                    s.atNanos(),
+                                    s.operation(),
+                                    Texts.closed(s.text()),
+                                    s.parties()))
+                            .toList());
+        }
     }
 
     /**
@@ -205,12 +216,12 @@ public record VariantView(
 
     /** A checker and its verdict. */
     public record VerdictView(String name, String promise, Badge badge, String reason) {
-        static List<VerdictView> of(Judged judged, Function<Verdict, Badge> badge) {
+        static List<VerdictView> of(Judged judged) {
             return judged.findings().stream()
                     .map(one -> new VerdictView(
                             one.checker(),
                             one.promise(),
-                            badge.apply(one.verdict()),
+                            Badge.of(one.verdict()),
                             Texts.closed(one.verdict().reason())))
                     .toList();
         }
@@ -230,25 +241,17 @@ public record VariantView(
      * Creates a section.
      *
      * @param scene the number and context of the section
-     * @param mark the mark of the variant
-     * @param reference the violation in another variant, to compare the same moment; null for none
      * @param films converts a film into the text for the page
      */
-    static VariantView of(
-            Judged judged,
-            Scene scene,
-            RunSummary summary,
-            VariantHeadline mark,
-            @Nullable Reference reference,
-            Function<Film, String> films) {
-        String promise = summary.promise();
+    static VariantView of(Judged judged, Scene scene, Report report, Function<Film, String> films) {
+        RunSummary summary = report.summary();
+        VariantHeadline mark = VariantHeadline.of(judged, summary);
+        TimeSpan reference = summary.focus(report.main())
+                .map(main -> CloseUp.span(main, report.main().run().simulatedNanos()))
+                .orElse(null);
         String subject = summary.variant(judged).subject();
         Focus focus = summary.focus(judged).orElse(null);
-        Why told = focus != null
-                ? why(judged, focus)
-                : mark.wrong()
-                        ? unpromised(judged, subject)
-                        : WhyItHeld.why(judged, reference, promise, mark);
+        Why told = Why.of(Story.of(judged, report));
         Why why = Steps.captioned(judged)
                 ? Captions.among(told, judged)
                 : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
@@ -258,11 +261,10 @@ public record VariantView(
                 recorder::record, () -> ChartPictures.of(judged, scene.saved()));
         Recording recording = recordingAndCharts.first();
         ParallelResults<String, Timeline> filmAndTimeline = new ParallelResults<>(
-                () -> films.apply(recording.film()),
-                () -> timeline(judged, focus, reference == null ? null : reference.span()));
+                () -> films.apply(recording.film()), () -> timeline(judged, focus, reference));
 
         return new VariantView(
-                VariantRow.of(judged, scene.anchor(), promise, mark, scene.distinction()),
+                VariantRow.of(judged, scene.anchor(), summary.promise(), mark),
                 story(judged),
                 why,
                 blame(judged),
@@ -272,7 +274,7 @@ public record VariantView(
                 focus == null ? List.of() : Excerpt.of(judged.run().trace(), focus),
                 FaultView.of(judged.run()),
                 judged.variant().drawn(),
-                VerdictView.of(judged, verdict -> Badge.of(verdict.status())),
+                VerdictView.of(judged),
                 judged.measures().stream().map(MeasureView::of).toList(),
                 judged.run().trace().hash(),
                 filmAndTimeline.first(),
@@ -281,7 +283,7 @@ public record VariantView(
                         judged,
                         focus,
                         told,
-                        WhyItHeld.kept(judged, reference, promise).orElse(null),
+                        WhyItHeld.kept(judged, report).orElse(null),
                         scene.told()));
     }
 
@@ -295,7 +297,6 @@ public record VariantView(
      * @param events the greatest number of events in its film
      * @param told the author's questions to readers
      * @param saved whether there will be a result folder, which has more pictures than the page
-     * @param distinction how its set-up differs from the others
      */
     record Scene(
             int number,
@@ -304,26 +305,11 @@ public record VariantView(
             List<String> sets,
             long events,
             Told told,
-            boolean saved,
-            Distinction distinction) {
+            boolean saved) {
         String anchor() {
             return "variant-" + number;
         }
     }
-
-    /**
-     * The violation in another variant.
-     *
-     * @param judged the run of the other variant
-     * @param finding the broken promise
-     * @param span the stretch that is enlarged there
-     * @param wrong the operation that proves it; null for none
-     */
-    record Reference(
-            Judged judged,
-            Finding finding,
-            TimeSpan span,
-            @Nullable Operation wrong) {}
 
     private static List<String> story(Judged judged) {
         Run run = judged.run();
@@ -341,7 +327,7 @@ public record VariantView(
         if (transactions
                 ? Findings.number(judged, "stale-reads") > 0
                 : Staleness.isKnown(judged.dossier())) {
-            story.add(reads(Answers.of(judged), Staleness.inWholeRun(judged.dossier())));
+            story.add(ResultSentences.staleReads(judged) + ".");
         }
         WriteOutage.longest(judged.dossier())
                 .ifPresent(outage -> story.add(Texts.sentence(outage.text())));
@@ -350,60 +336,6 @@ public record VariantView(
                         "Requests: " + LoadSummary.requests(judged) + ". " + Texts.sentence(load)));
         LoadNotices.of(judged).forEach(notice -> story.add(Texts.sentence(notice.text())));
         return story;
-    }
-
-    /**
-     * The result for reads. Stale reads are counted; linearizability also forbids other results.
-     */
-    static String reads(Answers found, String scope) {
-        if (found.reads() == 0) {
-            return "No read returned a value.";
-        }
-        String all = Counts.of(found.reads(), "read") + scope;
-        if (found.staleReads() > 0) {
-            String oldest = found.oldestNanos() == 0
-                    ? ""
-                    : ", the oldest by " + Texts.span(found.oldestNanos());
-            return found.staleReads() + " of " + all + " returned an old value" + oldest + ".";
-        }
-        if (found.status() != Status.INVALID) {
-            return "None of " + all + " returned an old value.";
-        }
-        return "None of " + all + " was stale, that is, older than the newest write that had been"
-                + " committed when it began. "
-                + (found.inverted()
-                        ? "Yet while a write was under way, one read returned the new value and a later"
-                                + " one the old value again: linearizability forbids that, too."
-                        : "Linearizability forbids more than that, as is told below.");
-    }
-
-    /** The explanation of an error that breaks no promise. */
-    private static Why unpromised(Judged judged, String subject) {
-        boolean kept = Findings.names(judged.findings(), Status.INVALID).isEmpty();
-        String heading = Texts.sentence(ResultSentences.clause(judged, subject));
-        return new Why(
-                "Why it broke",
-                kept
-                        ? heading
-                                + " Yet the store kept every promise: its clients rely on more than"
-                                + " it promises."
-                        : heading,
-                List.of());
-    }
-
-    private static Why why(Judged judged, Focus focus) {
-
-        List<Evidence> told = focus.steps(judged);
-        boolean waited = Waits.isAbout(focus.finding().checker());
-        return new Why(
-                waited
-                        ? "What was waited for"
-                        : focus.isError(judged) ? "Why it broke" : "What happened",
-                focus.heading(judged),
-                told.stream()
-                        .map(s -> Step.of(
-                                s.atNanos(), s.operation(), Texts.closed(s.text()), s.parties()))
-                        .toList());
     }
 
     private static List<BlameText.Piece> blame(Judged judged) {

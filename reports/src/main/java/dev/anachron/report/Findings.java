@@ -19,6 +19,9 @@ public final class Findings {
             "leader-completeness",
             "state-machine-safety");
 
+    /** A smaller factor between two costs may be chance. */
+    public static final double CLEARLY_WORSE = 1.5;
+
     private Findings() {}
 
     public static Optional<Finding> named(Judged judged, String checker) {
@@ -112,5 +115,15 @@ public final class Findings {
                 .filter(Measure::moreIsBetter)
                 .map(one -> Double.isFinite(one.most()) ? one.most() - value : 1 / value)
                 .orElse(value);
+    }
+
+    /** A measure as readers get it, with its mark; a dash if it has no value. */
+    public static String text(Judged judged, String measure) {
+        return ShownLatency.of(measure, judged.dossier())
+                .map(shown -> shown.value().text())
+                .or(() -> measured(judged, measure)
+                        .filter(one -> !one.result().isAbsent())
+                        .map(Measured::text))
+                .orElse(Texts.NOTHING);
     }
 }

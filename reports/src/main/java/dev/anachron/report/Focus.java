@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import java.util.List;
@@ -33,7 +34,7 @@ public record Focus(
 
     /** Whether a promise broke or an error happened, as opposed to a wait or a cost. */
     public boolean isError(Judged judged) {
-        return !isNumber(judged) || Phrases.counts(finding.checker());
+        return !isNumber(judged) || MeasureWords.countsErrors(finding.checker());
     }
 
     public static Focus of(Finding finding, Judged judged) {

@@ -1,8 +1,8 @@
 package dev.anachron.report;
 
 import dev.anachron.base.Command;
-import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.workload.username.UsernameWorkload;
 import java.util.List;
@@ -26,7 +26,7 @@ public record Harm(String subject) {
             DURABILITY,
             "lost-updates",
             "mutual-exclusion",
-            Phrases.MONEY,
+            MeasureWords.MONEY,
             "no-overdraft",
             "double-claims",
             "surplus-additions",
@@ -83,10 +83,11 @@ public record Harm(String subject) {
     }
 
     private static boolean happened(Judged judged, String subject) {
-        if (subject.equals("cursor-stability") && Findings.number(judged, Phrases.MONEY) == 0) {
+        if (subject.equals("cursor-stability")
+                && Findings.number(judged, MeasureWords.MONEY) == 0) {
             return false; // a transfer decided by an old balance, but the store did the sums
         }
-        if (!Phrases.counts(subject)) {
+        if (!MeasureWords.countsErrors(subject)) {
             return Findings.is(judged, subject, Status.INVALID);
         }
         double count = Findings.number(judged, subject);
@@ -101,7 +102,7 @@ public record Harm(String subject) {
                     || judged.variant().expects(subject)
                     || isKept(judged, "convergence");
         }
-        String promise = Phrases.promiseOf(subject);
+        String promise = MeasureWords.promiseOf(subject);
         return promise.isEmpty() || !isKept(judged, promise);
     }
 
@@ -129,11 +130,12 @@ public record Harm(String subject) {
         boolean counted = IN_LAST_READ.contains(asked) && Findings.number(judged, asked) > 0;
         List<Harm> all = of(judged).stream()
                 // Lost writes would only count the same errors again.
-                .filter(harm -> !counted || !Phrases.promiseOf(harm.subject()).equals(DURABILITY))
+                .filter(harm ->
+                        !counted || !MeasureWords.promiseOf(harm.subject()).equals(DURABILITY))
                 .filter(harm -> !counted || !harm.subject().equals(DURABILITY))
                 .toList();
         if (counted
-                || showsStaleReads(judged, asked)
+                || (MeasureWords.isOfStaleness(asked) && Findings.number(judged, asked) > 0)
                 || all.stream().anyMatch(harm -> harm.subject().equals(asked))) {
             return all.stream().findFirst().filter(harm -> harm.isGrave() && !harm.isAbout(asked));
         }
@@ -143,14 +145,6 @@ public record Harm(String subject) {
                         all.stream())
                 .flatMap(some -> some)
                 .findFirst();
-    }
-
-    /** Whether the number that was asked for already says that reads were stale. */
-    private static boolean showsStaleReads(Judged judged, String asked) {
-        String measure = SelectedMeasure.wholeOf(asked);
-        return (List.of("stale-share", "stale-reads").contains(measure)
-                        || measure.startsWith("staleness."))
-                && Findings.number(judged, asked) > 0;
     }
 
     /** Whether it is more than a wrong answer. */
@@ -164,11 +158,11 @@ public record Harm(String subject) {
 
     /** The promise whose violation explains it. */
     public String promise() {
-        return Phrases.toldBy(subject);
+        return MeasureWords.toldBy(subject);
     }
 
     /** Whether a measure or promise names the same harm. */
     public boolean isAbout(String other) {
-        return promise().equals(Phrases.toldBy(other));
+        return promise().equals(MeasureWords.toldBy(other));
     }
 }

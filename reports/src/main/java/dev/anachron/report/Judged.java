@@ -17,6 +17,7 @@ import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
@@ -152,6 +153,11 @@ public record Judged(
         /** The bare number, or NaN. */
         public double value() {
             return result.value();
+        }
+
+        /** The value with few digits, its unit and its mark: {@code at least 2.0 s}. */
+        public String text() {
+            return MeasureSentences.amount(measure, result, unit);
         }
 
         /** The failures that the number leaves out, if they are many. */
@@ -463,8 +469,9 @@ public record Judged(
 
     /** The broken promises and exceeded limits, ranked for the finding that is shown. */
     List<Finding> violations() {
+        String about = variant.setup().measuring().about();
         return ViolationRanking.of(
-                this, selected == null ? variant.setup().measuring().about() : selected.checker());
+                this, selected == null || !about.isEmpty() ? about : selected.checker());
     }
 
     /** The operations that prove the finding, in reading order. */

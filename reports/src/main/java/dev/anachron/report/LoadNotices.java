@@ -24,7 +24,6 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.trace.LoadCounts;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,21 +76,37 @@ public final class LoadNotices {
                 : Optional.empty();
     }
 
-    /** A sentence for each deadline of the variants that ask about availability or show it. */
-    public static List<String> deadlines(Report report, Predicate<Judged> shows) {
-        Map<String, List<String>> variants = new LinkedHashMap<>();
-        for (Judged one : report.variants()) {
-            if (!one.dossier().byClient().isEmpty()
-                    && (asked(one).anyMatch(OF_AVAILABILITY::contains) || shows.test(one))) {
-                variants.computeIfAbsent(deadlines(one.dossier()), unused -> new ArrayList<>())
-                        .add(one.variant().name());
-            }
-        }
-        return variants.entrySet().stream()
-                .map(same -> "Deadline for availability"
-                        + (variants.size() == 1 ? "" : " in " + Enumerations.all(same.getValue()))
-                        + ": " + same.getKey() + ".")
-                .toList();
+    /** A sentence for each measuring window of the variants. */
+    public static List<String> windows(Report report) {
+        return byVariant(
+                report,
+                one -> window(one)
+                        .map(time ->
+                                "Measured " + time + "; promises are judged on the whole run."));
+    }
+
+    /** A sentence for each deadline of the variants that had an outage or ask about one. */
+    public static List<String> deadlines(Report report) {
+        boolean matters = report.variants().stream()
+                .anyMatch(one -> asked(one).anyMatch(OF_AVAILABILITY::contains)
+                        || LongestOutage.of(one).isPresent());
+        return byVariant(
+                report,
+                one -> Optional.of(one.dossier())
+                        .filter(run -> matters && !run.byClient().isEmpty())
+                        .map(run -> "A request counts as an outage if it fails or waits "
+                                + deadlines(run) + "."));
+    }
+
+    private static List<String> byVariant(
+            Report report, Function<Judged, Optional<String>> sentence) {
+        Map<String, List<Caveat>> byName = new LinkedHashMap<>();
+        report.variants()
+                .forEach(one -> byName.put(
+                        one.variant().name(),
+                        sentence.apply(one).map(text -> new Caveat(text, false)).stream()
+                                .toList()));
+        return Caveat.sentences(byName);
     }
 
     /** {@code 150 ms}, or {@code 150 ms (c1 and 2 more), 960 ms (far)} if the clients differ. */

@@ -2,12 +2,11 @@ package dev.anachron.report;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
-import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.Throughput;
 import dev.anachron.check.measure.Utilisation;
+import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.scenario.Setup;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +38,7 @@ public final class LoadSummary {
     }
 
     private static String amount(Measure measure, Dossier run) {
-        return MeasureSentences.amount(measure.name(), measure.measure(run), measure.unit());
+        return MeasureSentences.amount(measure.name(), measure.measurement(run), measure.unit());
     }
 
     /** The groups, the regions and the clients, or as many of these kinds as are few enough to list. */

@@ -3,21 +3,49 @@ package dev.anachron.report;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.FailureCount;
+import dev.anachron.check.Measurement;
 import dev.anachron.check.measure.Outages;
+import dev.anachron.check.measure.UnavailableFor;
+import dev.anachron.check.measure.WriteOutage;
+import dev.anachron.check.words.MeasureSentences;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The outage that stories, cards and the titles of charts mention. Its length is the measure {@code unavailable-for}. */
-public record LongestOutage(NodeId client, Interval time) {
+/**
+ * The outage that stories, cards and the titles of charts mention.
+ *
+ * @param atLeast whether the run ended within an outage, which might have become the longest
+ */
+public record LongestOutage(NodeId client, Interval time, boolean atLeast) {
     /** Empty if the store is not to blame for it: the cluster was starting, or the client was stopped or queued for a lock. */
     public static Optional<LongestOutage> of(Judged judged) {
         Interval window = judged.dossier().load().measuring().window();
+        boolean atLeast = new UnavailableFor().isLowerBound(judged.dossier(), "");
         return Outages.of(judged.dossier()).byClient().entrySet().stream()
                 .flatMap(client -> client.getValue().stream()
-                        .map(time -> new LongestOutage(client.getKey(), time.within(window))))
+                        .map(time ->
+                                new LongestOutage(client.getKey(), time.within(window), atLeast)))
                 .filter(one -> one.time.nanos() > 0 && !one.isStartUp(judged))
                 .max(Comparator.comparingLong(one -> one.time.nanos()))
                 .filter(one -> !one.isOfStoppedClient(judged) && !queuesForLocks(judged));
+    }
+
+    /** An outage of writes alone, if answered reads make the store look far more available than it was for writers. */
+    public static Optional<LongestOutage> ofWrites(Judged judged) {
+        return WriteOutage.longest(judged.dossier())
+                .map(one -> new LongestOutage(one.client(), one.time(), one.atLeast()))
+                .filter(one -> !one.isStartUp(judged)
+                        && SimTime.toMillis(one.time.nanos())
+                                >= 2 * Findings.number(judged, Subjects.OUTAGE));
+    }
+
+    /** {@code 2.0 s}, or {@code at least 2.0 s}. */
+    public String length() {
+        return MeasureSentences.amount(
+                Subjects.OUTAGE,
+                new Measurement(SimTime.toMillis(time.nanos()), atLeast, FailureCount.NONE),
+                "ms");
     }
 
     /** Whether it took a second or half of the run, so that a good result must not hide it. */
@@ -38,8 +66,9 @@ public record LongestOutage(NodeId client, Interval time) {
                         .anyMatch(first -> time.contains(first.fromNanos()))
                 && time.nanos() < judged.run().simulatedNanos() / 4
                 && judged.run().faults().stream()
-                        .allMatch(
-                                fault -> fault.atNanos() == 0 || fault.atNanos() > time.toNanos());
+                        .allMatch(fault ->
+                                (fault.atNanos() == 0 && fault.untilNanos() > time.toNanos())
+                                        || fault.atNanos() > time.toNanos());
     }
 
     private boolean isOfStoppedClient(Judged judged) {

@@ -6,6 +6,11 @@ import dev.anachron.check.Violation;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Told;
 import java.util.List;
@@ -23,9 +28,10 @@ record MainFinding(Judged judged, String subject, Told told) {
 
     Optional<Finding> choose(Status status) {
         return askedCost()
-                .or(() -> violation()
+                .or(() -> violation(status)
                         .filter(one -> status != Status.VALID || matters(one))
-                        .filter(this::isTellable))
+                        .filter(this::isTellable)
+                        .map(this::preferringFault))
                 .or(this::incident)
                 .or(() -> told.answer().isEmpty()
                         ? judged.explainedNumber(subject)
@@ -34,7 +40,9 @@ record MainFinding(Judged judged, String subject, Told told) {
 
     /** The cost that {@code about} names. Requests without an answer have no latency to explain, so their outage is told. */
     private Optional<Finding> askedCost() {
-        if (told.about().isEmpty() || !told.answer().isEmpty() || Phrases.counts(subject)) {
+        if (told.about().isEmpty()
+                || !told.answer().isEmpty()
+                || MeasureWords.countsErrors(subject)) {
             return Optional.empty();
         }
         boolean waited = Waits.isLatency(subject)
@@ -48,24 +56,59 @@ record MainFinding(Judged judged, String subject, Told told) {
     private Optional<Finding> limitingLatency() {
         return Stream.of("latency.write.p50", "latency.read.p50")
                 .filter(name -> ShownLatency.of(name, judged.dossier())
-                        .flatMap(ShownLatency::reservation)
+                        .map(ShownLatency::account)
+                        .filter(one ->
+                                one.losses().isPresent() || 10 * one.skipped() >= one.offered())
                         .isPresent())
                 .flatMap(name -> judged.explainedNumber(name).stream())
                 .findFirst();
     }
 
-    private Optional<Finding> violation() {
+    /** The main violation, or counted errors that no checker judges. */
+    private Optional<Finding> violation(Status status) {
         Optional<Finding> first = ViolationRanking.of(judged, subject).stream().findFirst();
+        Optional<Finding> grave = Harm.besides(judged, subject)
+                .filter(harm ->
+                        harm.isGrave() && !Findings.is(judged, harm.promise(), Status.INVALID))
+                .filter(harm -> status != Status.INVALID
+                        && judged.met()
+                        && first.filter(one -> judged.expectsBroken(one.checker()))
+                                .isEmpty())
+                .flatMap(harm -> judged.explainedNumber(harm.subject()));
+        if (grave.isPresent()) {
+            return grave;
+        }
         Set<Integer> errors = SimilarViolations.counted(judged.dossier(), subject);
         return errors.isEmpty() || first.filter(one -> explains(one, errors)).isPresent()
                 ? first
                 : counted(errors.size());
     }
 
+    /** A verdict proves its first stale read. If that is ordinary lag, the oldest one may show what a fault did. */
+    private Finding preferringFault(Finding first) {
+        boolean replaceable = first.checker().equals("linearizable")
+                && told.answer().isEmpty()
+                && !judged.run().faults().isEmpty()
+                && new Claims(judged.claims(first)).has(Conclusion.Stale.class)
+                && !isOfFault(first);
+        return replaceable
+                ? judged.explainedNumber("staleness.max")
+                        .filter(this::isOfFault)
+                        .orElse(first)
+                : first;
+    }
+
+    private boolean isOfFault(Finding finding) {
+        Claims story = new Claims(judged.claims(finding));
+        return story.all(Path.Messages.class).anyMatch(Path.Messages::byFault)
+                || story.has(Step.Processes.class)
+                || story.has(Step.Unaware.class);
+    }
+
     /** A violation that concerns one of the counted errors explains them better than their count does. */
     private boolean explains(Finding violation, Set<Integer> errors) {
         return judged.findings().contains(violation)
-                && (violation.checker().equals(Phrases.toldBy(subject))
+                && (violation.checker().equals(MeasureWords.toldBy(subject))
                         || (!subject.equals(ReturnedItems.NAME)
                                 && judged.explains(violation)
                                 && judged.proof(violation).stream()
@@ -75,10 +118,10 @@ record MainFinding(Judged judged, String subject, Told told) {
     private Optional<Finding> counted(int errors) {
         return SimilarViolations.example(judged.dossier(), subject)
                 .map(example -> Verdict.invalid(
-                        errors + " " + Phrases.counted(subject, errors) + ".", example))
+                        errors + " " + MeasureWords.of(subject).after(errors) + ".", example))
                 .map(verdict -> new Finding(
                         subject,
-                        Phrases.words(subject),
+                        MeasureWords.label(subject),
                         verdict.with(new Violation.Exceeded(subject))));
     }
 

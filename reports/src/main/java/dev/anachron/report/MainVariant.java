@@ -9,8 +9,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 /** Chooses the variant that story, answer and first picture are about. */
 record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) {
-    /** A smaller factor between two costs may be chance. */
-    private static final double CLEARLY_WORSE = 1.5;
 
     /** The scenario as written, unless only others go wrong or do clearly worse. An author's answer says which others count most. */
     int index() {
@@ -27,7 +25,7 @@ record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) 
                 .filter(i -> variants.get(i).wrong())
                 .findFirst()
                 .or(() -> compared.max(Comparator.comparingDouble(this::cost))
-                        .filter(i -> cost(i) > CLEARLY_WORSE * cost(0)))
+                        .filter(i -> cost(i) > Findings.CLEARLY_WORSE * cost(0)))
                 .orElse(0);
     }
 

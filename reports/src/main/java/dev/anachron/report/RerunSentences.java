@@ -3,10 +3,10 @@ package dev.anachron.report;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -23,9 +22,6 @@ import java.util.stream.Collectors;
 public record RerunSentences(Judged judged, Judged.Finding finding) {
     private static final int RESULTS_AT_MOST = 4;
     private static final int NAMES_AT_MOST = 3;
-
-    /** A smaller factor between two numbers may be chance. */
-    private static final double CLEARLY_MORE = 1.5;
 
     /** A sentence for each result, those that kept the promise first. */
     public String all() {
@@ -36,22 +32,12 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
         return sentences(rerun -> !many || helps(rerun), RESULTS_AT_MOST);
     }
 
-    /** The first sentence about a run that went clearly better; empty for none. */
-    public String ofRemedy() {
-        boolean single = !faults(this::helps).isEmpty();
-        return sentences(
-                one -> helps(one)
-                        && (!single || one.faults().size() + one.clocks().size() == 1),
-                1);
-    }
-
-    /** The name of the only fault without which the run went clearly better, if it had struck by this moment. */
-    public Optional<String> decisiveBefore(long atNanos) {
-        List<FaultChanged> needed = faults(this::helps);
-        return needed.stream()
-                .filter(one -> needed.size() == 1 && one.atNanos() <= atNanos)
-                .findFirst()
-                .map(this::name);
+    /** Whether an answer may name a fault of this type as the cause: no other run contradicts that. */
+    public boolean mayBlame(FaultType type) {
+        List<Rerun> reruns = judged.causes(finding).reruns();
+        return reruns.isEmpty()
+                || faults(this::helps).stream()
+                        .anyMatch(one -> one.description().type() == type);
     }
 
     /** Whether the number is the same without this fault, and depends on another one. */
@@ -74,7 +60,7 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
         return rerun.status() == Status.VALID
                 || (Double.isFinite(rerun.result().value())
                         && !rerun.result().atLeast()
-                        && CLEARLY_MORE * harm(rerun.result().value()) < harm(own()));
+                        && Findings.CLEARLY_WORSE * harm(rerun.result().value()) < harm(own()));
     }
 
     private double harm(double number) {
@@ -126,7 +112,7 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                 : String.join(", or without ", names);
     }
 
-    /** Faults of one type and moment are told apart by their labels. */
+    /** Faults of one type and moment are told apart by their labels, and a hold says what it held. */
     private String name(FaultChanged strike) {
         FaultType type = strike.description().type();
         boolean ambiguous = judged.causes(finding).reruns().stream()
@@ -136,7 +122,9 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                         && other.description().type() == type);
         return "the " + type.noun() + (type == FaultType.GARBAGE_COLLECTION ? " from " : " at ")
                 + SimTime.moment(strike.atNanos())
-                + (ambiguous ? " (" + strike.description().label() + ")" : "");
+                + (ambiguous || type == FaultType.HOLD
+                        ? " (" + strike.description().label() + ")"
+                        : "");
     }
 
     private String result(Rerun rerun) {
@@ -152,12 +140,8 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
             return "requests went unanswered" + (Double.isInfinite(own()) ? ", too" : "");
         }
         Judged.Measured own = judged.measured(measure);
-        String there = rerun.result()
-                .marked(MeasureSentences.amount(measure, rerun.result().value(), own.unit()));
-        String here = ShownLatency.of(measure, judged.dossier())
-                .map(MeasureSentences::amount)
-                .orElseGet(() -> own.result()
-                        .marked(MeasureSentences.amount(measure, own.value(), own.unit())));
+        String there = own.with(rerun.result()).text();
+        String here = Findings.text(judged, measure);
         return switch (measure) {
                     case "stale-reads" ->
                         Counts.of((long) rerun.result().value(), "stale read")

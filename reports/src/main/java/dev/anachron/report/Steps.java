@@ -54,6 +54,26 @@ public final class Steps {
         }
     }
 
+    /** Whether a table shows each step of the script. */
+    static boolean isShort(Setup setup) {
+        return !setup.script().isEmpty() && setup.script().size() <= MANY;
+    }
+
+    /** The steps of a short script in order of time, with client and command as their captions. */
+    public static List<Told> results(Judged judged) {
+        Setup setup = judged.variant().setup();
+        List<ScriptStep> script = isShort(setup) ? setup.script() : List.of();
+        Map<Integer, Operation> operations = operations(script, judged);
+        return IntStream.range(0, script.size())
+                .mapToObj(i -> step(
+                        script.get(i),
+                        operations.get(i),
+                        script.get(i).client() + " " + script.get(i).command().text(),
+                        judged))
+                .sorted(Comparator.comparingLong(Told::atNanos))
+                .toList();
+    }
+
     /** Whether there are notes, or steps of clients that react to what they are told. */
     public static boolean captioned(Judged judged) {
         return !captions(judged).isEmpty() || !judged.chronicle().isEmpty();
@@ -84,7 +104,7 @@ public final class Steps {
                 .map(caption -> new Told(caption.atNanos(), -1, closed(caption.text()), ""))
                 .forEach(steps::add);
         for (int i = 0; i < script.size(); i++) {
-            steps.add(step(script.get(i), operations.get(i), said.getOrDefault(i, "")));
+            steps.add(step(script.get(i), operations.get(i), said.getOrDefault(i, ""), judged));
         }
         steps.sort(Comparator.comparingLong(Told::atNanos));
         return List.copyOf(steps);
@@ -164,12 +184,14 @@ public final class Steps {
                         && planned.key().equals(asked.key()));
     }
 
-    private static Told step(ScriptStep step, @Nullable Operation operation, String caption) {
+    private static Told step(
+            ScriptStep step, @Nullable Operation operation, String caption, Judged judged) {
         if (operation == null) {
             String why = step.client() + " did not ask for " + step.command().text() + ".";
             return new Told(step.atNanos(), -1, caption, why);
         }
-        String result = result(operation);
+        String result =
+                result(operation, judged.dossier().load().client(step.client()).timeoutNanos());
         return new Told(
                 operation.invokedNanos(),
                 operation.id(),
@@ -184,10 +206,12 @@ public final class Steps {
                 + (operation.isRead() ? command.key() : command.text());
     }
 
-    private static String result(Operation operation) {
+    private static String result(Operation operation, long timeoutNanos) {
         return switch (operation.outcome()) {
             case OK -> answer(operation);
-            case FAIL -> "Refused after " + SimTime.length(operation.latencyNanos()) + ".";
+            case FAIL ->
+                (operation.latencyNanos() < timeoutNanos ? "Refused" : "Timed out") + " after "
+                        + SimTime.length(operation.latencyNanos()) + ".";
             case INFO ->
                 operation.returnedNanos() == SimTime.NEVER
                         ? "No answer until the run ended."

@@ -1,6 +1,8 @@
 package dev.anachron.report;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
@@ -38,7 +40,7 @@ public final class Subjects {
     }
 
     /** The measure or promise that a subject means in one run. */
-    public static String in(Judged judged, String subject) {
+    static String in(Judged judged, String subject) {
         Stream<String> broken = switch (subject) {
             case OUTCOME -> Harm.of(judged).stream().map(Harm::subject);
             case PROMISES ->
@@ -56,19 +58,24 @@ public final class Subjects {
             return TwoHolders.of(judged).isPresent() ? Status.INVALID : Status.UNKNOWN;
         } else if (subject.equals(PROMISES)) {
             return Findings.allHold(Findings.atStake(judged)) ? Status.VALID : Status.UNKNOWN;
-        } else if (!Phrases.counts(subject)) {
+        } else if (!MeasureWords.countsErrors(subject)) {
             return Findings.status(judged, subject).orElse(Status.UNKNOWN);
         }
         double count = Findings.number(judged, subject);
         if (count == 0) {
-            return Findings.status(judged, Phrases.promiseOf(subject)).orElse(Status.VALID);
+            return Findings.status(judged, MeasureWords.promiseOf(subject)).orElse(Status.VALID);
         }
         return Double.isNaN(count) ? Status.UNKNOWN : Status.INVALID;
     }
 
     /** Whether the subject concerns leaders and outages, which no single operation shows. */
     public static boolean isOfWholeRun(String subject) {
-        return OF_WHOLE_RUN.contains(MeasureName.of(subject).family());
+        return OF_WHOLE_RUN.stream().anyMatch(subject::startsWith);
+    }
+
+    /** The words for a measure, or the name of a promise. */
+    public static String words(String subject) {
+        return Measures.named(subject).isPresent() ? MeasureWords.label(subject) : subject;
     }
 
     /**
@@ -115,7 +122,7 @@ public final class Subjects {
                 .filter(name -> !broken(variants.get(0)).isEmpty()
                         || broken.stream().allMatch(names -> names.contains(name)))
                 .findFirst()
-                .map(Phrases::countOf)
+                .map(name -> MeasureWords.countOf(name).orElse(name))
                 .orElse(PROMISES);
     }
 

@@ -91,8 +91,8 @@ public final class Texts {
 
     /** A number with its unit, for tables of measures. */
     public static String quantity(double value, String unit) {
-        if (Double.isNaN(value)) {
-            return NOTHING;
+        if (!Double.isFinite(value)) {
+            return Double.isNaN(value) ? NOTHING : "never";
         }
         if (unit.equals("ms")) {
             return value >= 1000
@@ -143,8 +143,9 @@ public final class Texts {
                 : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    /** The phrase after "the", unless it begins with a number. */
-    public static String definite(String phrase) {
-        return phrase.isEmpty() || Character.isDigit(phrase.charAt(0)) ? phrase : "the " + phrase;
+    /** In percent of the published number; empty if they cannot be compared. */
+    public static String difference(double measured, double published) {
+        double share = measured / published - 1;
+        return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f %%", share * 100) : "";
     }
 }

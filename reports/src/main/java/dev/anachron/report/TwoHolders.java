@@ -60,13 +60,6 @@ public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
                         .map(later -> new TwoHolders(earlier, later, heard)));
     }
 
-    /** Whether clients of the run compete for the lead and not for a lock. */
-    public static boolean elect(Judged judged) {
-        return judged.run().history().operations().stream()
-                .anyMatch(
-                        one -> one.command().equals(new Command.Acquire(Command.Acquire.ELECTION)));
-    }
-
     private boolean lead() {
         return later.command().key().equals(Command.Acquire.ELECTION);
     }
@@ -78,7 +71,7 @@ public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
 
     /** The clients and times as a clause. */
     public String clause() {
-        return brief() + ": " + later.client() + " took over at "
+        return later.client() + " took over at "
                 + SimTime.moment(later.returnedNanos())
                 + ", and " + earlier.client()
                 + (heardNanos == SimTime.NEVER

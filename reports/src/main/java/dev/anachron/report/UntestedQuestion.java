@@ -13,7 +13,6 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.RoleSpan;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,6 +47,7 @@ final class UntestedQuestion {
         return run.noElection()
                 .or(run::leaderOutOfSight)
                 .or(run::readsUnanswered)
+                .or(run::noFinalReads)
                 .map(text -> new Caveat(text, false))
                 .or(run::noLaggingReplicaRead);
     }
@@ -155,6 +155,13 @@ final class UntestedQuestion {
                 : Optional.empty();
     }
 
+    private Optional<String> noFinalReads() {
+        return Findings.named(judged, setup.measuring().about())
+                .filter(one ->
+                        one.checker().equals("convergence") && !one.verdict().tested())
+                .map(one -> "To compare the copies in the end, add 'final-reads'.");
+    }
+
     private Optional<Caveat> noLaggingReplicaRead() {
         boolean missed = judged.expectations().stream()
                 .anyMatch(one -> one.refuted() && needsOldRead(one.expectation().subject()));
@@ -176,7 +183,10 @@ final class UntestedQuestion {
                         .flatMap(one -> Stream.ofNullable(one.servedBy()))
                         .distinct()
                         .toList();
-        if (reads.isEmpty() || serving.size() != 1) {
+        if (reads.isEmpty()
+                || serving.size() != 1
+                || setup.script().stream()
+                        .anyMatch(step -> step.asks() != null && !serving.contains(step.asks()))) {
             return Optional.empty();
         }
         if (service.leaderless()) {

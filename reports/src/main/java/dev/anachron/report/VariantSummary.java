@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param status whether the run has the error that the subject names; unknown for a cost
  * @param violations the broken promises and exceeded limits, the main one first
  * @param finding the finding whose story is told; null for none
+ * @param groups the numbers of each client group
  */
 public record VariantSummary(
         String name,
         String subject,
         Status status,
         List<Finding> violations,
-        @Nullable Finding finding) {
+        @Nullable Finding finding,
+        List<GroupNumbers> groups) {
     static VariantSummary of(Judged judged, String asked, Told told) {
         String subject = Subjects.in(judged, asked);
         Status status = Subjects.status(judged, subject);
@@ -28,7 +30,8 @@ public record VariantSummary(
                 subject,
                 status,
                 (finding == null ? judged : judged.showing(finding)).violations(),
-                finding);
+                finding,
+                GroupNumbers.byGroup(judged));
     }
 
     public boolean wrong() {

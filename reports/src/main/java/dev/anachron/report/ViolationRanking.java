@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.trace.Storm;
 import java.util.Comparator;
@@ -31,7 +32,7 @@ final class ViolationRanking {
                         judged.findings().stream().filter(Findings::isProven),
                         judged.limits().stream())
                 .sorted(Comparator.comparing((Finding one) -> reason(one, judged, subject, harm))
-                        .thenComparing(one -> !one.checker().equals(Phrases.toldBy(subject)))
+                        .thenComparing(one -> !one.checker().equals(MeasureWords.toldBy(subject)))
                         .thenComparing(one -> !gravestFirst.contains(one.checker()))
                         .thenComparingInt(one -> gravestFirst.indexOf(one.checker())))
                 .toList();
@@ -44,7 +45,7 @@ final class ViolationRanking {
             return Reason.UNMET;
         } else if (name.equals(Storm.PROMISE)) {
             return Reason.STORM;
-        } else if (promise && name.equals(Phrases.toldBy(subject))) {
+        } else if (promise && name.equals(MeasureWords.toldBy(subject))) {
             return Reason.ASKED;
         } else if (judged.expectsBroken(name)) {
             return Reason.EXPECTED;

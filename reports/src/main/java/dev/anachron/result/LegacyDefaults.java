@@ -1,6 +1,8 @@
 package dev.anachron.result;
 
 import com.fasterxml.jackson.annotation.JacksonInject;
+import dev.anachron.answer.RunTable;
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.page.Distinction;
 import dev.anachron.page.Lesson;
 import dev.anachron.page.PageView;
@@ -9,7 +11,6 @@ import dev.anachron.page.SidesView;
 import dev.anachron.page.Subject;
 import dev.anachron.page.SubjectSelector;
 import dev.anachron.page.TransactionCost;
-import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VendorDepartures;
@@ -33,6 +34,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(Subject.class, Subject.NONE),
             Map.entry(Distinction.class, Distinction.NONE),
             Map.entry(VendorDepartures.class, VendorDepartures.NONE),
+            Map.entry(RunTable.class, RunTable.NONE),
             Map.entry(Reply.class, Reply.NONE),
             Map.entry(VariantHeadline.class, VariantHeadline.NONE),
             Map.entry(TransactionCost.class, TransactionCost.NONE),

@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.base.Digits;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Verdict;
@@ -14,8 +15,6 @@ import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Outcome;
-import dev.anachron.page.Subject;
-import dev.anachron.page.VariantHeadline;
 import dev.anachron.report.Blame;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Caveat;
@@ -28,6 +27,7 @@ import dev.anachron.report.Missed;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.Subjects;
 import dev.anachron.scenario.Drawn;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -63,20 +63,19 @@ public final class ResultJson {
      * @param summary made for the whole scenario, even if only one variant ran
      */
     public static String text(Report report, RunSummary summary) {
-        Subject subject = Subject.named(summary.subject());
+        String subject = summary.subject();
         return node(report, judged -> {
-                    VariantHeadline mark = VariantHeadline.of(judged, subject, report);
+                    VariantHeadline mark = VariantHeadline.of(judged, summary);
                     JsonObject node = variant(judged);
                     JsonObject shown = new JsonObject();
-                    shown.put("about", subject.words());
+                    shown.put("about", Subjects.words(subject));
                     shown.put("promise", promise(judged, subject));
                     shown.put("text", mark.text());
                     shown.put("brief", mark.brief());
                     shown.put("style", mark.style());
                     shown.put(
                             "size",
-                            Digits.rounded(
-                                    Findings.number(judged, subject.name()), SHARE_DECIMALS));
+                            Digits.rounded(Findings.number(judged, subject), SHARE_DECIMALS));
                     node.set("mark", shown);
                     return node;
                 })
@@ -84,9 +83,9 @@ public final class ResultJson {
     }
 
     /** The promise that the question is about, or else the one that the variant's expectations name first. */
-    private static String promise(Judged judged, Subject subject) {
+    private static String promise(Judged judged, String subject) {
         return Stream.concat(
-                        Stream.of(subject.name()),
+                        Stream.of(subject),
                         judged.expectations().stream()
                                 .map(met -> met.expectation().subject()))
                 .filter(name -> Findings.named(judged, name).isPresent())

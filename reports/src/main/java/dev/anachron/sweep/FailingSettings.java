@@ -1,7 +1,6 @@
 package dev.anachron.sweep;
 
 import dev.anachron.base.Enumerations;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -92,24 +91,15 @@ public final class FailingSettings {
                 .orElseGet(() -> curve.name(some.get(0).cell()));
     }
 
-    /** That of the worst one, with its value. */
+    /** Why the worst of these settings failed. */
     private static String reason(Curve curve, List<Estimate> some) {
         Estimate worst = Collections.max(
                 some,
                 Comparator.comparingDouble(FailingSettings::share)
                         .thenComparingDouble(Estimate::mean));
-        boolean alike = some.stream()
-                .allMatch(one ->
-                        one.failure().equals(worst.failure()) && one.text().equals(worst.text()));
+        boolean alike = some.stream().allMatch(one -> one.failure().equals(worst.failure()));
         String where =
                 alike ? "" : "at " + curve.topic().axis().orElseThrow().value(worst.cell()) + ": ";
-        return worst.failure()
-                .map(why -> " (" + where
-                        + (Double.isFinite(worst.mean())
-                                ? "measured " + worst.text() + ", but "
-                                : "")
-                        + why
-                        + ")")
-                .orElse("");
+        return worst.failure().map(why -> " (" + where + why + ")").orElse("");
     }
 }

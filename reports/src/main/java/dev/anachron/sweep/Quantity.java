@@ -4,6 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Limits;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -67,12 +68,10 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
     }
 
     private String usualWords(String whole) {
+        MeasureWords words = MeasureWords.of(whole);
         return isChance()
                 ? "chance of breaking " + whole
-                : latency()
-                        .map(one ->
-                                one.statistic() + (one.reads() ? " read" : " write") + " latency")
-                        .orElseGet(() -> DefaultLabels.ofMeasure(whole));
+                : (words.isCount() ? "number of " : "") + words.noun();
     }
 
     public String unit() {

@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.Answer;
 import dev.anachron.picture.view.chart.SampleElections;
 import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
@@ -38,10 +39,8 @@ class ReplyTest {
     @Test
     void withoutAnAuthorTheStoryAnswers() {
         assertThat(SampleReport.PAGE.answer())
-                .startsWith("In ‘local’, n1 still believed")
-                .contains("n1 still believed that it led term 1")
-                .endsWith(
-                        "161 reads returned an old value, against none in ‘read-index’ and 161 in ‘lease-drift’.");
+                .matches(
+                        "In ‘local’, 161 of \\d+ reads were stale.* still believed that it was the leader.");
         assertThat(SampleReport.PAGE.subject().name()).isEqualTo("stale-reads");
     }
 
@@ -51,7 +50,7 @@ class ReplyTest {
         assertThat(reply.word()).isEqualTo("Yes.");
         assertThat(reply.text())
                 .isEqualTo("Yes. n1 told c1 an old value 161 times. ‘read-index’ told 0.");
-        assertThat(reply.parts()).contains(new Reply.Part("161 times", "wrong"));
+        assertThat(reply.parts()).contains(new Answer.Part("161 times", "wrong"));
     }
 
     /** Another seed or a turned knob may bring a run of which the author knew nothing. */
@@ -63,7 +62,7 @@ class ReplyTest {
                 .isEqualTo("Yes. n1 told c1 an old value 161 times.");
         assertThat(reply(with(report, 0, unmet(report.variants().get(0))), CAUSE, REMEDY)
                         .text())
-                .startsWith("Yes. In ‘local’, n1 still believed");
+                .startsWith("Yes. In ‘local’, 161 of");
     }
 
     @Test
@@ -71,16 +70,16 @@ class ReplyTest {
         Report report = SampleReport.report();
         Report alone = new Report(
                 report.scenario(), 7, "", "", List.of(report.variants().get(1)));
-        assertThat(reply(alone, CAUSE, REMEDY).text())
-                .startsWith("No read returned an old value, despite the partition");
+        assertThat(reply(alone, CAUSE, REMEDY).text()).startsWith("No read was stale.");
     }
 
     @Test
     void numbersAnswerQuestionsAboutNumbers() {
         Judged deaf = measured("cannot-hear", 1, 4990.653);
         Judged mute = measured("cannot-speak", 2, 9.946);
-        assertThat(PageView.of(SampleRuns.report(deaf, mute)).answer())
-                .contains("‘cannot-hear’", "‘cannot-speak’", "2 elections were won");
+        assertThat(PageView.of(SampleRuns.report(deaf, mute)).table().parts())
+                .anySatisfy(part -> assertThat(part.rows())
+                        .anySatisfy(row -> assertThat(row).contains("cannot-speak", "2")));
     }
 
     private static Judged measured(String name, double elections, double unavailable) {
@@ -123,6 +122,6 @@ class ReplyTest {
                 written.variants(),
                 new Told(List.of(answer), "", List.of()));
         Report spoken = new Report(told, 7, "", "", report.variants());
-        return Reply.of(spoken, Subject.of(spoken));
+        return Reply.of(Answer.of(spoken));
     }
 }

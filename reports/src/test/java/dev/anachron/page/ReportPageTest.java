@@ -192,10 +192,10 @@ class ReportPageTest {
 
     @Test
     void columnsOfElectionsAreForThoseWhoElect() {
-        assertThat(PAGE).contains("Safety properties</th>");
+        assertThat(PAGE).contains("elections</th>");
         assertThat(ReportPage.html(SampleRuns.report(SampleRuns.wrongClocks())))
-                .doesNotContain("Safety properties</th>")
-                .doesNotContain("Elections</th>");
+                
+                .doesNotContain("elections</th>");
     }
 
     @Test

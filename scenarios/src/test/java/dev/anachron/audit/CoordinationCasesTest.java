@@ -70,7 +70,7 @@ class CoordinationCasesTest {
 
         assertThat(story)
                 .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
-        assertThat(new Narrator(judged.dossier()).outcome(story)).isPresent();
+        assertThat(ShortAnswer.outcome(story)).isPresent();
         assertThat(new Narrator(judged.dossier())
                         .paragraph(Stream.concat(
                                         ShortAnswer.outcome(story).stream(),

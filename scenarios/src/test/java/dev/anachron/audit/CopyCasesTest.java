@@ -94,7 +94,7 @@ class CopyCasesTest {
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n")))
                 .contains(steps.split(" & "));
-        assertThat(narrator.outcome(story)).isPresent();
+        assertThat(ShortAnswer.outcome(story)).isPresent();
         assertThat(narrator.paragraph(Stream.concat(
                                 ShortAnswer.outcome(story).stream(),
                                 ShortAnswer.reasons(story).stream())

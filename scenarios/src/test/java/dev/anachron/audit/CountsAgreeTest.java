@@ -17,9 +17,7 @@ class CountsAgreeTest {
 
     @Test
     void aCountOutsideTheWindowSaysSo() {
-        assertThat(told("two-counts"))
-                .contains("% of reads stale")
-                .doesNotContain("old answers", "74 stale");
+        assertThat(told("two-counts")).contains("% of reads were stale").doesNotContain("74 stale");
         assertThat(told("two-counts", "--set", "about=stale-reads"))
                 .contains("stale reads in the whole run");
     }
@@ -29,8 +27,9 @@ class CountsAgreeTest {
     void missingChangesThatAreNotLostHaveTheirReason(String scenario) {
         assertThat(told(scenario))
                 .contains(
-                        "no acknowledged write was lost from all replicas",
-                        " in the last read (still on another replica)");
+                        "No acknowledged write was lost from all replicas",
+                        "the last read",
+                        " (still on another replica)");
     }
 
     private String told(String scenario, String... more) {

@@ -81,8 +81,8 @@ class EarnedNumbersTest {
 
         assertThat(ran.out())
                 .contains(
-                        "reads were answered, but no write of app for 7.99 s from 2.007 s",
-                        "only reads for 8");
+                        "reads were answered, but no write of app for at least 7.99 s from 2.007 s",
+                        "writes had an outage of at least 8");
         assertThat(folder.resolve("result.json")).content().contains("readOnly");
         assertThat(WriteOutage.longest(
                         RightAnswersTest.judged("idle-clients", "base").dossier()))
@@ -112,7 +112,7 @@ class EarnedNumbersTest {
         assertThat(ran.out())
                 .contains(
                         "nothing put lost-writes to the test",
-                        "No acknowledged write was lost (all writes failed), but nothing put lost-writes to the test.");
+                        "writes 0 of");
     }
 
     @Test
@@ -142,9 +142,7 @@ class EarnedNumbersTest {
 
         Ran.of("check", history.toString(), "--out", folder.resolve("page").toString());
 
-        assertThat(folder.resolve("page/report.html"))
-                .content()
-                .contains("1 of 2 reads returned an old value");
+        assertThat(folder.resolve("page/report.html")).content().contains("1 of 2 reads was stale");
     }
 
     @Test

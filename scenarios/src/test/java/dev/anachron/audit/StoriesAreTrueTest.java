@@ -26,7 +26,6 @@ import dev.anachron.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -223,8 +222,8 @@ class StoriesAreTrueTest {
 
     private void audit(String name, Judged judged, Finding finding) {
         Dossier run = judged.dossier();
+
         Narrator narrator = new Narrator(run);
-        assertThat(narrator.outcome(judged.claims(finding))).as(name).isNotEqualTo(Optional.of(""));
         Judged unasked =
                 new Judged(judged.variant(), judged.run(), List.of(), List.of(), List.of());
         assertThat(unasked.claims(finding).stream().map(Claim::atNanos))

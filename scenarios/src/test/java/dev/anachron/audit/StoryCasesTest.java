@@ -2,12 +2,12 @@ package dev.anachron.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.Story;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.page.ReportSummary;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.report.Report;
 import dev.anachron.run.Progress;
@@ -50,7 +50,7 @@ class StoryCasesTest {
         discovery               |   | s1 was paused & an answer from s1 & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & Without the partition          | not known
-        cache-layers-stale      |   | why answers were up to 4.2 s & it had stopped waiting for mid after 500 ms  | not known
+        cache-layers-stale      |   | why reads were stale by up to 4.2 s & it had stopped waiting for mid after 500 ms  | not known
         watchers-down           |   | s1 and s2 paused. & a majority of the watchers & s1 and s2 were paused | not known
         nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
         nemesis-quorum          | 8 | c1 asked n1: n1 was down                    | does not show why
@@ -62,7 +62,7 @@ class StoryCasesTest {
         acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not[.]
         paxos-without-leader    |   | for a majority of the acceptors to choose the command          | No node led
         impatient-client        |   | (40 ms on the network)                    | did not answer
-            altered-answer          |   | by an altered message & Without the corruption                        | n1 answered
+            altered-answer          |   | by an altered message & Without the corruption | s n1 answered
             hidden-crash            |   | but n2 was down, and n3 was paused | , but n3 was paused
             retry-voids-no-answer   |   | but n2 was down; n3 answered | n2 was down, and n3 was paused
             lost-while-down         |   | but n1 was down, and the answer of n3 was lost | Accept to n1 was lost
@@ -92,19 +92,19 @@ class StoryCasesTest {
             ballot-begun-before     |   | ballot | new ballot 3 times
             pre-votes-begin-no-term |   | pre-votes of a majority | began a new term 6
             read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
-            overlap-holds           |   | the read quorum (n1 and n3) overlapped in n1 | did not overlap
+            overlap-holds           |   | kept linearizable | did not overlap
             riak-siblings           |   | without having read ann's write | neither
             slow-traitor            |   | with a time-out of at least 200 ms & 151 ms on the network | waited for [^;.]*, but
             three-generals          |   | s brutus had got | not known
-            kept-but-missing        |   | although additions of 21 in all & r3 read likes = 20 from n3 & no acknowledged write was lost from all replicas & (still on another replica) | missing in the end
-            repaired-and-read       |   | when they should have agreed | nothing repaired
+            kept-but-missing        |   | although additions of 21 in all & r3 read likes = 20 from n3 & No acknowledged write was lost from all replicas & (still on another replica) | missing in the end
+            repaired-and-read       |   | the copies differed too long | nothing repaired
             no-further-request      |   | 1 ms on the network between c and n1 | no further request
             far-leader              |   | 20 ms on the network between c and n4, 20 ms on the network between n1 and n4 | waited for [^;.]*, but
             routine-commit          |   | I know no leader | to store the entry
             unread-wall-clock       |   | the lease of c1 had expired | By then the clock
             unasked-pause           |   | for writing to disk | n3 was paused
             never-offered           |   | ranked above | n1 kept
-            short-wait              |   | At 0.649 s, n2 waited | ms. n2 waited
+            short-wait              |   | 0.649 s n2 waited | ms. n2 waited
             successor-only-read     |   | c1's write arrived after c2 | both wrote
             replaced-before-crash   |   | n2 replaced c2's add likes=1 | its disk
             paused-primary          |   | n2 and n3 were paused | waited for [^;.]*, but
@@ -113,7 +113,7 @@ class StoryCasesTest {
             unasked-node            |   | c1 asked n1: n1 was down | n2 was paused
             refused-follower        |   | its own log was more up to date | already in a later term
             other-time-out          |   | 2.058 s n1 lowered | 1.637 s n1 lowered
-            falling-sum             |   | So c2 read likes = 12 after it had read 13 | 1.902 s So c2 got an old answer
+            falling-sum             |   | So c2 read likes = 12 after it had read 13 | 1.902 s So c2 got a stale read
             earlier-heartbeat       |   | the answer of n1 was lost | n1 sent messages
             election-after-answer   |   | c1 was paused | stood for election
             slow-answer             |   | no answer had come from n1 | n1 sent messages
@@ -282,7 +282,7 @@ class StoryCasesTest {
                 .scenario();
         Report report = Runs.report(
                 scenario, Simulation::run, Progress.NONE, judged -> judged, new Runs.Maker("", ""));
-        assertThat(new ReportSummary(report).answer().text()).contains("without write x=5702");
+        assertThat(Story.of(report.main(), report).toString()).contains("without write x=5702");
         assertThat(Decisive.of(report.variants().get(0)).stream().map(Decisive::text))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("x=5702"),

@@ -107,7 +107,7 @@ class ClusterViewTest {
     @Test
     void aPartitionIsOneLineAndItsPartiesAndMessagesCanBeChosen(Screen screen) {
         try (Opened opened = open(screen)) {
-            opened.in(1, ".tale .why > li:has-text('got an old answer')").click();
+            opened.in(1, ".tale .why > li:has-text('got a stale read')").click();
             opened.view(1, "cluster");
             double line = opened.in(1, ".cluster .wall").boundingBox().x;
             List<Boolean> left =

@@ -1,12 +1,11 @@
 package dev.anachron.cli;
 
+import dev.anachron.answer.Answer.Part;
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.page.PageView;
-import dev.anachron.page.Reply.Part;
-import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.MeasureView;
 import dev.anachron.page.VariantView.VerdictView;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -76,7 +76,7 @@ class CaptionsTest {
 
     @Test
     void aRunInWhichAllGoesWellTellsItsSteps() {
-        assertThat(moments("asks", "met."))
+        assertThat(moments("asks", "\nvariant"))
                 .containsExactly(
                         "0.300 s  T0: A leads. Done after 41 ms.",
                         "0.600 s  T1: A is cut off.",

@@ -90,6 +90,7 @@ class ManualTest {
         SOURCES.paths().stream()
                 .filter(SOURCES::isWritten)
                 .forEach(path -> words.put(path, SOURCES.text(path).strip().split("\\s+").length));
+        assertThat(words.get("README.md")).isLessThanOrEqualTo(800);
         assertThat(words.get("CHANGELOG.md")).isLessThanOrEqualTo(400);
         assertThat(words).containsKeys("README.md", "CHANGELOG.md", "docs/guide/install.md");
         assertThat(words.values().stream().mapToInt(Integer::intValue).sum())

@@ -54,7 +54,7 @@ class WallsTest {
             "base guest spi protocol network storage history trace client workload fault check scenario"
                     + " step engine explain");
     private static final String[] REPORTS =
-            packages("codec report picture player page store result export sweep");
+            packages("codec report picture player answer page store result export sweep");
     private static final String[] SCENARIOS = packages(
             "text load library plugin program histories run search teach lab host rewrite cli browser wasm");
 
@@ -106,8 +106,9 @@ class WallsTest {
         "sweep,     report",
         "player,    codec report picture",
         "picture,   codec report sweep player",
-        "page,      codec report sweep picture player",
-        "result,    codec report sweep picture player page",
+        "answer,    report picture",
+        "page,      codec report sweep picture player answer",
+        "result,    codec report sweep picture player answer page",
         "export,    codec report sweep result",
         "text,      text",
         "rewrite,   rewrite",
@@ -130,6 +131,25 @@ class WallsTest {
                 resideInAnyPackage(packages(floor)),
                 resideInAnyPackage(module)
                         .and(not(resideInAnyPackage(packages(floor + " " + seen)))));
+    }
+
+    /** A page lays out what the summary chose and the answer worded, so the terminal needs nothing of it. */
+    @Test
+    void aPageOnlyMakesHtml() {
+        assertNoDependency(
+                resideInAnyPackage(packages("run.blame run.replay search.shrink search.odds"))
+                        .or(nameMatching(".*(Transcript|ResultJson|PromiseArgument)")),
+                resideInAnyPackage(packages("page")));
+        assertNoDependency(
+                resideInAnyPackage(packages("page")),
+                resideInAnyPackage(packages("explain.text"))
+                        .or(nameMatching(
+                                ".*\\.(Harm|LongestOutage|MeasureSentences|PromiseWords)")));
+        assertThat(HOUSE.that(resideInAnyPackage(packages("page answer picture"))).stream()
+                        .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
+                        .map(access -> access.getTarget().getFullName()))
+                .noneMatch(name -> name.matches(
+                        ".*(Judged.(mostTelling|explainedNumber|showing)|RunSummary.of)\\(.*"));
     }
 
     @Test
@@ -249,7 +269,7 @@ class WallsTest {
                 OralMessage.class,
                 MemberList.class);
         var readers = resideInAnyPackage(
-                packages("trace check explain report picture player page result export"));
+                packages("trace check explain report picture player answer page result export"));
         var traced = HOUSE.get(Described.class).getAllSubclasses().stream()
                 .flatMap(type -> type.getAllClassesSelfIsAssignableTo().stream())
                 .filter(resideInAnyPackage(packages("base spi client")))

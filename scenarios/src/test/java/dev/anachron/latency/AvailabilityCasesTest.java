@@ -67,6 +67,9 @@ class AvailabilityCasesTest {
                 "--no-report",
                 "--out",
                 folder.toString());
-        assertThat(ran.out()).contains("in base: 150 ms.", "in far: 150 ms (c1), 960 ms (idle).");
+        assertThat(ran.out())
+                .contains(
+                        "‘base’: A request counts as an outage if it fails or waits 150 ms.",
+                        "waits 150 ms (c1), 960 ms (idle).");
     }
 }

@@ -54,8 +54,7 @@ class ExperimentPageTest {
         assertThat(page.substring(page.indexOf("<body>"), page.indexOf("id=\"answer\"><summary>")))
                 .containsSubsequence(
                         "one round trip",
-                        "from 1ms to 4ms",
-                        "rose from 2 ms to 8 ms",
+                        "No setting clearly",
                         "network latency (ms)",
                         "twin: It runs longer.")
                 .containsOnlyOnce("How slow?")
@@ -78,8 +77,7 @@ class ExperimentPageTest {
     void anAuthorNamesBothAxes() throws Exception {
         SweepView page = SweepView.of(run(yaml(DISTANCE
                 + ", labels: { network.latency: distance, latency.read.p50: usual wait }")));
-        assertThat(page.answer())
-                .startsWith("As the distance went from 1ms to 4ms, the usual wait rose");
+        assertThat(page.answer()).startsWith("The usual wait was lowest with distance = 1ms");
         assertThat(page.charts().get(0)).contains("distance (ms)", "usual wait (ms)");
         assertThat(SweepRun.of(folder, yaml(DISTANCE + ", labels: { network.latenzy: distance }"))
                         .said())
@@ -90,7 +88,9 @@ class ExperimentPageTest {
     void aFindingDoesNotCoverFailingSettings() throws Exception {
         assertThat(SweepView.of(run(yaml("vary: { clients.c.timeout: [1ms, 10ms, 20ms] }")))
                         .answer())
-                .contains("was 2 ms at 10ms", "Failing: timeout of client c = 1ms");
+                .contains(
+                        "was lowest with timeout of client c = 10ms",
+                        "Failing: timeout of client c = 1ms");
     }
 
     @Test

@@ -34,18 +34,18 @@ class FailingSettingsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            endless-outage     | 2  | Failing: failover after = 5s..6s, 10s..12s, 30s..35s (measured at least | no clear change
+            endless-outage     | 2  | Failing: failover after = 5s..6s, 10s..12s, 30s..35s (the run ended first) & at least | no clear change
             unfinished         | 12 | Failing: loss share of fault 2 = 70%, 90% & at least 1,000 ms    | measured in
-            unfinished-reads   | 3  | strong (all reads failed) & quorum (measured 0 %, but 83 % of reads   | was lowest
+            unfinished-reads   | 3  | strong (all reads failed) & quorum (83 % of reads   | was lowest
             dead-points        | 2  | Failing: read quorum = 4, 5 (all reads failed)                 | 47 %
-            split-votes        | 2  | Failing: election timeout = 150ms..150ms (measured at least 8,000 ms    | nothing to measure
+            split-votes        | 2  | Failing: election timeout = 150ms..150ms & at least 8,000 ms    | nothing to measure
             metastable         | 4  | Failing: eager at request rate of client c = 25/s, 40/s, 70/s & from 2 of 4 runs | no-retry at
-            mean-of-maxima     | 3  | he mean of each run's greatest staleness                    | Failing
-            cannot-tell-apart  | 3  | rose from 4.66 ms                                            | cannot tell
-            stale-by-quorum    | 3  | fell from 19.1 %                                             | cannot tell
-            quorum-tail        | 3  | up to 3, and then rose                           | Failing
-            timeout-and-outage | 3  | at 40ms..80ms                                                | whole run
-            messages           | 2  | ith protocol = raft & ith protocol = zab                         | Failing
+            mean-of-maxima     | 3  | mean of each run's greatest staleness                    | Failing
+            cannot-tell-apart  | 3  | 4.66 ms                                            | cannot tell
+            stale-by-quorum    | 3  | had a knee at                                             | cannot tell
+            quorum-tail        | 3  | had a knee at read quorum = 3                           | Failing
+            timeout-and-outage | 3  | 40ms..80ms                                                | whole run
+            messages           | 2  | raft & zab                         | Failing
             """)
     void theAnswerHidesNothing(String name, int seeds, String said, String unsaid)
             throws Exception {

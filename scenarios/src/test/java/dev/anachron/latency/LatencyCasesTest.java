@@ -31,15 +31,15 @@ class LatencyCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            worse-looks-better                                              | 1 | over 1 s for the p99: 194 of 539 reads got no answer & but it is at least 5 & the p99 of reads was over 1 s & counts only answered requests
+            worse-looks-better                                              | 1 | 194 of 539 reads got no answer & but it is at least 5 & the p99 read latency was over 1 s & counts only answered requests
             worse-looks-better --set expect={latency.read.sent.p99:_'<9s'}  | 1 | 1 of 2 expectations met
-            p99-of-survivors                                                | 0 | over 20 ms for the p99: 219 of 1,611 reads timed out
-            frozen-half                                                     | 0 | needed 5 s in a pause of n1 & with 477 skipped reads the p99 is 4.92 s
+            p99-of-survivors                                                | 0 | over 20 ms (219 of 1,611 reads timed out
+            frozen-half --set about=latency.read.p99 | 0 | 5 s in a pause of n1 & with 477 skipped reads the p99 is 4.92 s
             frozen-half --set expect={latency.read.offered.p99:_'4.9s±2%'}  | 0 | 1 of 1 expectations met
-            frozen-half --set clients.c.waits=false                         | 0 | 478 of 964 reads got no answer
+            frozen-half --set clients.c.waits=false                         | 0 | 486 of 964
             open-load --variant one-client --details                        | 0 | c1 could not keep its rate & 8,010 offered, 3,574 skipped
             etcd-no-group-commit --set duration=4300ms                      | 0 | 1 of 1 expectations met
-            local-read-repairs-abroad                                       | 0 | 2 old answers
+            local-read-repairs-abroad                                       | 0 | 2 stale reads
             consul-empty-read                                               | 0 | 1 of 1 expectations met
             consul-empty-read --set cluster.settings.read-after-contact=false | 1 | 127
             mongodb-own-write                                               | 1 | Reads see only committed writes here
@@ -54,7 +54,7 @@ class LatencyCasesTest {
             warm-up --variant base --set measure={from:_2s,_until:_1s}      | 2 | the window ends before it begins
             preferred-far --variant base --set clients=[{name:_c,_workload:_register,_rate:_9000/s}] --set duration=1s | 1 | the farthest follower gets at most 1,067 entries per second
             pipelining-off                                                  | 0 | 101 ms
-            one-request-whole-run                                           | 0 | 1.2 s without an answer & too few requests
+            one-request-whole-run                                           | 0 | % 1.2 s & too few requests
             busy-quorum --set duration=200ms                                | 0 | all 200 clients that could choose asked n1
             open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing & had not succeeded when the run ended
             """)

@@ -32,9 +32,9 @@ class SweepAnswerTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            latency.read.p50  | network.latency: { from: 1ms, to: 16ms, points: 3, scale: log } | 0 | from 1ms to 16ms, the median read latency rose from 2 ms to 32 ms & 4ms 8 ms 8 to 8 kept linearizable
-            latency.read.p50  | clients.c.count: 1..3                        | 0 | stayed at 2 ms
-            latency.read.p99  | network.latency: [1ms, 20ms], clients.c.timeout: [30ms] | 0 | lay among unanswered requests at 20ms & no answer in 3 of 3 runs & of 500 needed
+            latency.read.p50  | network.latency: { from: 1ms, to: 16ms, points: 3, scale: log } | 0 | was lowest with network latency = 1ms & 4ms 8 ms 8 to 8 kept linearizable
+            latency.read.p50  | clients.c.count: 1..3                        | 0 | No setting clearly had the best
+            latency.read.p99  | network.latency: [1ms, 20ms], clients.c.timeout: [30ms] | 0 | Failing: & no answer in 3 of 3 runs & of 500 needed
             latency.read.mean | cluster.handler-time: [1ms, 10ms], clients.c.rate: [400/s] | 0 | Failing: handler time = 10ms & overloaded
             serializable      | cluster.nodes: [1]                           | 0 | No run measured the chance of breaking serializable
             throughput        | clients.c.rat: [1/s, 2/s]                    | 2 | e.yaml:7:47: & did you mean 'rate'
@@ -109,7 +109,7 @@ class SweepAnswerTest {
                         .at("/pairs/0/measures/latency.read.mean/plusMinus")
                         .asDouble())
                 .isCloseTo(2.256, within(0.001));
-        assertThat(sweep.said()).contains("showed no clear difference");
+        assertThat(sweep.said()).contains("No setting clearly had the best");
     }
 
     @Test
@@ -139,7 +139,7 @@ class SweepAnswerTest {
         assertThat(folder.resolve("site/index.html")).content().contains("experiments/e.html");
         assertThat(folder.resolve("site/experiments/e.html"))
                 .content()
-                .contains("the median read latency rose", "--set network.latency=500us");
+                .contains("The median read latency was lowest", "--set network.latency=500us");
     }
 
     @Test

@@ -68,7 +68,7 @@ class ChartTitlesTest {
         Figure figure = latency(report("two-of-five.yaml"));
 
         assertThat(figure.title())
-                .isEqualTo("c1 got no answer for 3.16 s when 3 of 5 nodes were down");
+                .isEqualTo("c1 had an outage of 3.2 s when 3 of 5 nodes were down");
         assertThat(figure.subtitle())
                 .isEqualTo(
                         "Latency over time · base. 75 reads and 83 writes, of which 3 timed out.");

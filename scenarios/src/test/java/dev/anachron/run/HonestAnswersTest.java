@@ -2,6 +2,8 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.Answer;
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.browser.Request;
 import dev.anachron.browser.Workbench;
 import dev.anachron.engine.Simulation;
@@ -10,10 +12,6 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.page.Reply;
-import dev.anachron.page.ReportSummary;
-import dev.anachron.page.Subject;
-import dev.anachron.page.VariantHeadline;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario;
 import java.nio.file.Files;
@@ -43,10 +41,10 @@ class HonestAnswersTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            sentinel-split     | In the whole run, 27 acknowledged writes were lost.
-            read-committed-bank | the total of all accounts rose by 29 and an update was lost.
-            election-cut       | Two clients believed that they led: c2 took over at 2.939 s, and c1 heard only at 5.037 s that its session had ended.
-            wall-clock-lease   | With monotonic clocks, no update under a lock was lost, but no fault had an effect.
+            sentinel-split     | 27 acknowledged writes were lost.
+            read-committed-bank | The total rose by 29.
+            election-cut       | Two clients believed that they led. c2 took over at 2.939 s, and c1 heard only at 5.037 s that its session had ended.
+            wall-clock-lease   | In ‘base’, two holders overlapped.
             variant-after-noun | Readers got 0 old values.
             """)
     void theAnswerIsWhatHappened(String name, String answer) throws Exception {
@@ -56,43 +54,43 @@ class HonestAnswersTest {
     @Test
     void aKeptPromiseDoesNotHideGraveHarm() throws Exception {
         assertThat(answer(own("sentinel-split"), "expect={ linearizable: holds }"))
-                .endsWith(
-                        "the store answered like a single copy, but 27 acknowledged writes were lost.");
+                .contains("But 27 acknowledged writes were lost");
     }
 
     @Test
     void anOutageIsAnAnswerButAPausedClientIsNot() throws Exception {
         Source quiet = new Source("quiet", """
                 name: quiet
+                about: linearizable
                 duration: 3s
                 cluster: { protocol: primary-backup, nodes: [db] }
                 clients: [ { name: c1, workload: register, timeout: 5s } ]
                 """);
         assertThat(answer(quiet, "faults=[{ at: 500ms, for: 2s, pause: db }]"))
-                .contains("got no answer for 2");
+                .contains("But an outage took 2");
         assertThat(answer(quiet, "faults=[{ at: 500ms, for: 2s, pause: c1 }]"))
-                .isEqualTo("The store answered like a single copy, despite the pause of c1.");
+                .isEqualTo("The store was linearizable.");
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource(delimiter = '|', textBlock = """
-            ephemeral-election | lead-when-told        | warning | 1 client woken at once, but two leaders at once
-            bank-transfer      | computed-by-the-store | warning | no money lost, but an account overdrawn
+            ephemeral-election | lead-when-told        | warning | 1 client woken at once, but two holders overlapped
+            bank-transfer      | computed-by-the-store | warning | no money was lost, but an account was overdrawn
             """)
     void aCardShowsABrokenPromise(String name, String variant, String style, String text)
             throws Exception {
         Report report =
                 report(new Library().find(name), new Overrides(List.of(), null, List.of(variant)));
-        VariantHeadline mark =
-                VariantHeadline.of(report.variants().get(0), Subject.of(report), report);
+        VariantHeadline mark = VariantHeadline.of(report.variants().get(0), report.summary());
         assertThat(mark.style() + ": " + mark.text()).isEqualTo(style + ": " + text);
     }
 
     @Test
     void aCardDoesNotLeadWithACountOfZero() throws Exception {
         Report report = report(own("wall-clock-lease"), Overrides.NONE);
-        assertThat(new ReportSummary(report).headline(report.variants().get(0)).text())
-                .isEqualTo("two writers at once");
+        assertThat(VariantHeadline.of(report.variants().get(0), report.summary())
+                        .text())
+                .isEqualTo("two holders overlapped");
     }
 
     /** The simulator of a page writes the same page as the command line. */
@@ -179,7 +177,7 @@ class HonestAnswersTest {
 
     private static String answer(Source source, String... sets) throws Exception {
         Report report = report(source, new Overrides(List.of(sets), null, List.of()));
-        return Reply.of(report, Subject.of(report)).text();
+        return Answer.of(report).text();
     }
 
     private static Report report(Source source, Overrides overrides) throws Exception {

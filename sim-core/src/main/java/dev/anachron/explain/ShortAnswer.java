@@ -4,13 +4,12 @@ import dev.anachron.base.Interval;
 import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.internal.TransactionStep;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Selects the claims of a story for the first screen. It adds no word, so the audit of the story covers it. */
+/** Selects the claims of a story for the first screen.  */
 public final class ShortAnswer {
     private static final int REASONS_AT_MOST = 3;
 
@@ -169,8 +168,13 @@ public final class ShortAnswer {
                         .findFirst());
     }
 
-    /** In the order of the story. */
+    /** The decisive claims in the order of the story. */
     public static List<Claim> reasons(List<Claim> story) {
+        return story.stream().filter(ranked(story)::contains).toList();
+    }
+
+    /** The claim that shows the mechanism, and then those that complete it. */
+    public static List<Claim> ranked(List<Claim> story) {
         List<Claim> rest = new ArrayList<>(story);
         outcome(story).ifPresent(rest::remove);
         // Of the plain facts, only the end of a lease and a change of the ring show a mechanism.
@@ -197,9 +201,7 @@ public final class ShortAnswer {
                     selected.clear();
                     selected.addAll(ofWait(end, steps));
                 });
-        return story.stream()
-                .filter(selected.stream().limit(REASONS_AT_MOST).toList()::contains)
-                .toList();
+        return selected.stream().limit(REASONS_AT_MOST).toList();
     }
 
     private static List<Claim> ofWait(Claim end, Claims steps) {

@@ -376,7 +376,7 @@ export function timelineView(box, film, stage, parting) {
       });
       return 'Operations of ' + (clients.length + Math.max(0, more)) + ' clients from ' + momentText(stage.span[0])
         + ' to ' + momentText(stage.span[1]) + ': ' + count + ', of which ' + old
-        + ' returned an old value.';
+        + ' were stale.';
     }
   });
 }

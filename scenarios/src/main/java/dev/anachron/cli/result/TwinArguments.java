@@ -110,8 +110,9 @@ final class TwinArguments {
         for (Effect effect : effects) {
             table.row(
                     effect.measure(),
-                    Judgement.shown(effect.first(), effect.unit()),
-                    Judgement.shown(effect.second(), effect.unit()));
+                    effect.first().marked(Judgement.shown(effect.first().value(), effect.unit())),
+                    effect.second()
+                            .marked(Judgement.shown(effect.second().value(), effect.unit())));
         }
     }
 }

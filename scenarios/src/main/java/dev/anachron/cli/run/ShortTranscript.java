@@ -1,29 +1,25 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.check.Verdict.Status;
+import dev.anachron.answer.Answer;
+import dev.anachron.answer.RunTable;
+import dev.anachron.answer.Story;
+import dev.anachron.answer.Table;
+import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.page.Distinction;
-import dev.anachron.page.Reply;
-import dev.anachron.page.ReportSummary;
-import dev.anachron.page.ReportSummary.Story;
-import dev.anachron.page.VariantHeadline;
-import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints the story of the main variant, all surprises, a row for each variant, and the answer. */
+/** Prints the story of the main variant, all surprises, the table, and the answer. */
 final class ShortTranscript {
     private final Terminal terminal;
     private final Report report;
-    private final ReportSummary summary;
+
     private final Layout layout;
     private final Transcript parts;
 
@@ -33,7 +29,7 @@ final class ShortTranscript {
     ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
         this.report = report;
-        this.summary = new ReportSummary(report);
+
         this.layout = Layout.wrapping(terminal);
         this.parts = new Transcript(terminal, layout);
     }
@@ -43,8 +39,8 @@ final class ShortTranscript {
         String main = report.main().variant().name();
         report.variants()
                 .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
-        printTable();
-        layout.line(parts.conclusion(report) + " "
+        printTable(false);
+        layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows all verdicts and stories."));
         if (report.variants().stream()
                 .flatMap(one -> one.expectations().stream())
@@ -57,39 +53,41 @@ final class ShortTranscript {
     /** Prints the same, with all verdicts and stories of all variants. */
     void printDetails() {
         Transcript all = new Transcript(terminal, Layout.unlimited(terminal));
-        report.variants().forEach(judged -> all.variant(judged, summary.story(judged)));
-        printTable();
-        layout.line(parts.conclusion(report));
+        report.variants()
+                .forEach(judged -> all.variant(judged, Story.ofFinding(judged, report.summary())));
+        printTable(true);
+        parts.conclusion(report).ifPresent(layout::line);
     }
 
-    private void printTable() {
+    private void printTable(boolean complete) {
+        RunTable table = RunTable.of(report, complete);
+        for (Table part : table.parts()) {
+            layout.line("");
+            new FittedTable(part, layout.width()).print(terminal);
+        }
         layout.line("");
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of(
-                terminal.faint("variant"),
-                terminal.faint("result"),
-                terminal.faint("main violation")));
-        report.variants().forEach(judged -> rows.add(row(judged)));
-        layout.table(rows);
-        layout.line("");
-        LoadNotices.identical(report).forEach(notice -> layout.line(terminal.doubtful(notice)));
-        summary.deadlines().forEach(layout::line);
-        LoadNotices.window(report.main())
-                .ifPresent(time -> layout.line(
-                        "Measured " + time + "; promises are judged on the whole run."));
+        table.notes().forEach(layout::line);
     }
 
+    /** Prints the caveats, and the answer last. */
     void printAnswer() {
-        Reply answer = summary.answer();
-        layout.line("");
-        layout.line(terminal.bold(answer.text().replace('\n', ' ')));
+        Answer answer = Answer.of(report);
+        if (!answer.more().isEmpty()) {
+            layout.line("");
+            layout.line(terminal.doubtful(answer.more()));
+        }
+        if (!answer.text().isEmpty()) {
+            layout.line("");
+            layout.line(terminal.bold(answer.text().replace('\n', ' ')));
+        }
     }
 
     /** A variant with an unmet expectation tells all its stories, since any of them may hold the reason. */
     private void variant(Judged judged, boolean main) {
         boolean met = !judged.refuted();
-        Optional<Story> story = main && met ? summary.story(judged) : Optional.empty();
-        boolean steps = main && met && story.isEmpty() && !Steps.of(judged).isEmpty();
+        Optional<Story> story =
+                main && met ? Story.ofFinding(judged, report.summary()) : Optional.empty();
+        boolean steps = main && met && story.isEmpty() && Steps.captioned(judged);
         List<Transcript.Field> remarks = parts.remarks(judged).stream()
                 .filter(one -> !(skipsPrinted && one.name().equals(LoadNotices.SKIPPED)))
                 .toList();
@@ -112,29 +110,7 @@ final class ShortTranscript {
     /** The name of a variant with its story, or else with its changes. */
     private String heading(Judged judged) {
         String story = judged.variant().story().strip().replace('\n', ' ');
-        String about = story.isEmpty() ? Distinction.of(judged, report).text() : story;
+        String about = story.isEmpty() ? String.join("; ", judged.variant().changes()) : story;
         return terminal.bold(judged.variant().name()) + (about.isEmpty() ? "" : ": " + about);
-    }
-
-    private List<String> row(Judged judged) {
-        VariantHeadline headline = summary.headline(judged);
-        String result = headline.wrong()
-                ? terminal.bad(headline.text())
-                : headline.good() ? terminal.good(headline.text()) : headline.text();
-        return List.of(terminal.bold(judged.variant().name()), result, violated(judged));
-    }
-
-    /** The main violation. Without any, the number of undecided promises. */
-    private String violated(Judged judged) {
-        List<String> broken = Findings.names(judged.findings(), Status.INVALID);
-        if (broken.isEmpty()) {
-            int open = Findings.names(judged.findings(), Status.UNKNOWN).size();
-            return open == 0 ? "none" : terminal.doubtful(open + " undecided");
-        }
-        return report.summary().variant(judged).violations().stream()
-                .map(Finding::checker)
-                .filter(broken::contains)
-                .findFirst()
-                .orElse(broken.get(0));
     }
 }

@@ -1,8 +1,8 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.answer.Story;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.LevelMap;
@@ -12,12 +12,11 @@ import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
-import dev.anachron.page.PublishedView;
-import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
@@ -32,6 +31,7 @@ import dev.anachron.report.Report;
 import dev.anachron.report.Sides;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.Told;
+import dev.anachron.report.Texts;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
@@ -367,7 +367,7 @@ public final class Transcript {
         List<Published> published = judged.variant().published();
         for (Published one : published) {
             Measured measured = judged.measured(one.measure());
-            String off = PublishedView.difference(measured.value(), one.value());
+            String off = Texts.difference(measured.value(), one.value());
             String text = one.measure() + " " + Judgement.shown(one.value(), measured.unit())
                     + ", here " + Judgement.shown(measured.value(), measured.unit());
             field("published", off.isEmpty() ? text : text + " (" + off + ")");
@@ -395,7 +395,8 @@ public final class Transcript {
                 : expectation.subject() + " " + met.measured();
     }
 
-    String conclusion(Report report) {
+    /** How many expectations were met; empty if there were none. */
+    Optional<String> conclusion(Report report) {
         long all = report.variants().stream()
                 .mapToLong(v -> v.expectations().size())
                 .sum();
@@ -404,7 +405,7 @@ public final class Transcript {
                 .filter(Met::met)
                 .count();
         if (all == 0) {
-            return "Nothing was expected.";
+            return Optional.empty();
         }
         long untested = report.variants().stream()
                 .mapToLong(judged -> judged.expectations().stream()
@@ -418,11 +419,12 @@ public final class Transcript {
         String count = (met - untested) + " of " + all + " expectations met"
                 + (open == 0 ? "" : ", " + open + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");
-        return switch (Judgement.outcome(report)) {
-            case MET -> terminal.good(count) + ".";
-            case NOT_MET -> terminal.bad(count) + ".";
-            case UNDECIDED -> terminal.doubtful(count) + ", the rest undecided.";
-        };
+        return Optional.of(
+                switch (Judgement.outcome(report)) {
+                    case MET -> terminal.good(count) + ".";
+                    case NOT_MET -> terminal.bad(count) + ".";
+                    case UNDECIDED -> terminal.doubtful(count) + ", the rest undecided.";
+                });
     }
 
     private void field(String name, String text) {

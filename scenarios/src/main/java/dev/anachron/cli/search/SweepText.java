@@ -12,7 +12,6 @@ import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
 import dev.anachron.sweep.Tally.Seeds;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,8 +57,10 @@ final class SweepText {
         terminal.out()
                 .println(terminal.bold(summary.design().scenario()) + ", seeds " + page.seeds()
                         + ": " + page.runs() + " runs, Anachron " + page.version());
-        terminal.out().println();
-        Layout.wrapping(terminal).line(page.answer());
+        if (!page.answer().isEmpty()) {
+            terminal.out().println();
+            Layout.wrapping(terminal).line(page.answer());
+        }
         summary.winners().ifPresent(Layout.wrapping(terminal)::line);
         boolean aboutChance = summary.curves().answer().quantity().isChance();
         List<Curve> asked = summary.curves().asked();

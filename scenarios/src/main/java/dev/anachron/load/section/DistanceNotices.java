@@ -16,7 +16,6 @@ import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.register.RegisterWorkload;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +30,6 @@ public final class DistanceNotices {
             "failover-after",
             "fetch-timeout",
             "peer-timeout",
-            "replica-timeout",
             "round",
             "sync-limit",
             "timeout");

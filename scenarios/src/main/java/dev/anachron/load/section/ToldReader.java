@@ -193,7 +193,7 @@ public final class ToldReader {
             Matcher content = CONTENT.matcher(blank.group(1));
             if (!content.matches()) {
                 throw new Malformed(Text.quoted(blank.group()) + " names nothing; expected for"
-                        + " example {stale-reads} or {stale-reads old answers}");
+                        + " example {stale-reads} or {stale-reads stale reads}");
             }
             parts.add(part(place, content));
             end = blank.end();

@@ -3,10 +3,13 @@ package dev.anachron.run.blame;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
@@ -15,6 +18,7 @@ import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.history.Operation;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
@@ -94,16 +98,16 @@ public record Counterfactual(
      * longer than a limit, and the outage of this run ten times as long. Of elections, each has its own cause.
      */
     static Counterfactual of(Finding finding, Judged judged, Disturbed disturbed) {
-        Counterfactual plain = of(finding, judged).ofTheSameOutage(judged);
+        Counterfactual plain = of(finding, judged).ofTheSameOutage(judged).ofTheSameExtent(judged);
         if (plain.limit == null || disturbed.size() == 0) {
             return plain;
         }
-        double actual = plain.number(judged.run());
+        double actual = plain.limit.measure().measure(judged.dossier());
         if (plain.limit.measure() instanceof Elections) {
             return plain.asBadAs(
                     number -> number == actual || isFurther(plain.limit, number, actual));
         }
-        double anyway = plain.number(disturbed.with(new BitSet()));
+        double anyway = plain.number(plain.limit.measure(), disturbed.with(new BitSet()));
         boolean worse = !Double.isNaN(anyway)
                 && isFurther(plain.limit, actual, anyway)
                 && FIFTH * Math.abs(actual - anyway) > Math.max(Math.abs(actual), Math.abs(anyway));
@@ -146,6 +150,37 @@ public record Counterfactual(
                 events);
     }
 
+    /**
+     * If the promise breaks without any fault, too, but far less, another run must be about as bad as this one. Otherwise a
+     * partition that makes reads seconds old would be innocent, since replicas always lag a little.
+     */
+    public Counterfactual ofTheSameExtent(Judged judged) {
+        Measure extent = MeasureWords.countOf(symptom.promise())
+                .map(count -> judged.shown()
+                        .map(Finding::checker)
+                        .filter(told -> MeasureWords.isOfStaleness(told)
+                                && MeasureWords.isOfStaleness(count))
+                        .orElse(count))
+                .flatMap(Measures::named)
+                .orElse(null);
+        Disturbed disturbed = Disturbed.of(judged);
+        if (extent == null || disturbed.size() == 0) {
+            return this;
+        }
+        double least = extent.measure(judged.dossier()) / Findings.CLEARLY_WORSE;
+        double anyway = number(extent, disturbed.with(new BitSet()));
+        return anyway > 0 && anyway < least
+                ? new Counterfactual(
+                        symptom,
+                        limit,
+                        asBad,
+                        run -> extent.measure(run) >= least,
+                        proof,
+                        seed,
+                        events)
+                : this;
+    }
+
     private Counterfactual asBadAs(DoublePredicate other) {
         return new Counterfactual(symptom, limit, other, alike, proof, seed, events);
     }
@@ -158,16 +193,15 @@ public record Counterfactual(
         return !limit.kept().test(Double.POSITIVE_INFINITY) || number < other;
     }
 
-    /** What the limit is about, in a run of that set-up; not a number when it is not known. */
-    private double number(Setup setup) {
-        return ask(setup, List.of(), Recording::whole, ended -> number(ended.run()))
+    /** A measure in a run of another set-up; NaN if it is not known. */
+    private double number(Measure measure, Setup setup) {
+        return ask(
+                        setup,
+                        List.of(),
+                        Recording::whole,
+                        ended -> measure.measure(
+                                new Dossier(ended.run().history(), ended.run().trace())))
                 .orElse(Double.NaN);
-    }
-
-    private double number(Run run) {
-        return Objects.requireNonNull(limit)
-                .measure()
-                .measure(new Dossier(run.history(), run.trace()));
     }
 
     /** The same question for another seed. */

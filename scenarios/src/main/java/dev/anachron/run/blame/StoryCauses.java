@@ -6,6 +6,7 @@ import dev.anachron.check.Limit;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Causes.Rerun;
@@ -33,10 +34,6 @@ public final class StoryCauses {
     private static final int DISTURBANCES_AT_MOST = 16;
 
     private static final long EVENTS_AT_MOST = 2_000_000;
-
-    /** The measures that count how often a promise broke. */
-    private static final Map<String, String> COUNTS =
-            Map.of("linearizable", "stale-reads", "durability", "lost-writes");
 
     private StoryCauses() {}
 
@@ -91,7 +88,7 @@ public final class StoryCauses {
 
     private static String measure(Finding finding, Judged judged) {
         return judged.findings().contains(finding)
-                ? COUNTS.getOrDefault(finding.checker(), "")
+                ? MeasureWords.countOf(finding.checker()).orElse("")
                 : finding.checker();
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.check.Measurement;
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -13,7 +14,6 @@ import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.store.TraceStores;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +33,9 @@ public record Twin(
     /**
      * A measure in both runs.
      *
-     * @param first the value in the first run; {@code NaN} for none
+     * @param first the result of the first run
      */
-    public record Effect(String measure, String unit, double first, double second) {}
+    public record Effect(String measure, String unit, Measurement first, Measurement second) {}
 
     /** Runs the first variant of each scenario. */
     public static Twin of(Loaded written, Loaded changed, Progress progress)
@@ -71,8 +71,11 @@ public record Twin(
         List<Effect> effects = new ArrayList<>();
         for (Measured one : first.measures()) {
             Effect effect = new Effect(
-                    one.measure(), one.unit(), one.value(), second.measure(one.measure()));
-            if (!(Double.isNaN(effect.first()) && Double.isNaN(effect.second()))) {
+                    one.measure(),
+                    one.unit(),
+                    one.result(),
+                    second.measured(one.measure()).result());
+            if (!(effect.first().isAbsent() && effect.second().isAbsent())) {
                 effects.add(effect);
             }
         }

@@ -14,7 +14,6 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -84,7 +83,9 @@ public final class Shrink {
             Budget budget,
             Watcher watcher,
             Predicate<Setup> allowed) {
-        Counterfactual same = Counterfactual.of(finding, judged).ofTheSameKind(judged);
+        Counterfactual alike = Counterfactual.of(finding, judged).ofTheSameKind(judged);
+        // The result must keep the fault of the story that a report tells.
+        Counterfactual same = judged.selected() == null ? alike : alike.ofTheSameExtent(judged);
         return of(
                 first(loaded, judged.variant(), finding.checker()),
                 judged.variant().setup(),

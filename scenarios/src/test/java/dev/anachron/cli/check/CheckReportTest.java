@@ -57,7 +57,7 @@ class CheckReportTest {
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
         assertThat(page())
                 .contains(
-                        "up to 200 ms out of date",
+                        "by up to 200 ms",
                         "Answered by west. Meanwhile: partition west.",
                         "0.020 s")
                 .doesNotContainIgnoringCase(
@@ -71,11 +71,7 @@ class CheckReportTest {
         check(LOG);
 
         assertThat(page())
-                .contains(
-                        "partition n1 | n2",
-                        "event 2",
-                        "1 of 1 read returned an old value.",
-                        "&lt;b&gt;")
+                .contains("partition n1 | n2", "event 2", "1 of 1 read was stale.", "&lt;b&gt;")
                 .doesNotContain("atency", "out of date", "\"<b>");
         assertThat(folder.resolve("out/charts/latency.png")).doesNotExist();
     }

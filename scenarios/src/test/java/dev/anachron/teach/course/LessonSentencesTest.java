@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.anachron.answer.Answer;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
 import dev.anachron.check.txn.IsolationChecker;
@@ -13,8 +14,6 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.knob.Knob;
-import dev.anachron.page.Reply;
-import dev.anachron.page.Subject;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
@@ -85,7 +84,7 @@ class LessonSentencesTest {
                 }
             }
             Report report = new Report(scenario, scenario.seed(), "", "", needed);
-            String answer = Reply.of(report, Subject.of(report)).text();
+            String answer = Answer.of(report).text();
             for (Claim claim : claims) {
                 if (answer.contains(claim.words())) {
                     judged++;

@@ -2,6 +2,7 @@ package dev.anachron.teach.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.page.Badge;
 import dev.anachron.page.Distinction;
 import dev.anachron.page.SiteView.Entry;
@@ -10,7 +11,6 @@ import dev.anachron.page.SiteView.Saying;
 import dev.anachron.page.SiteView.Thumbnail;
 import dev.anachron.page.SiteView.Verdict;
 import dev.anachron.page.TransactionCost;
-import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantRow;
 import dev.anachron.page.VendorDepartures;
 import java.nio.file.Files;

@@ -11,3 +11,4 @@ clients:
 base: read-index
 variants:
   lease: { cluster.settings.reads: lease }
+about: latency.read.p50

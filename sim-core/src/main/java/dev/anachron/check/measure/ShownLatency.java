@@ -1,22 +1,18 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
-
 import java.util.Optional;
 
 /** A latency as readers get it. A percentile "of reads" counts those without an answer, whichever measure was named. */
 public record ShownLatency(OperationLatency measure, RequestAccount account, boolean atLeast) {
-    /** Skipped requests are mentioned if they multiply the percentile by this, or are one in {@link #SKIPPED_ONE_IN}. */
+    /** Skipped requests are mentioned if they multiply the percentile by this. */
     private static final int FAR_LONGER = 2;
-
-    private static final int SKIPPED_ONE_IN = 10;
 
     /** Empty if the measure is no latency, or has nothing to measure. */
     public static Optional<ShownLatency> of(String name, Dossier run) {
@@ -76,10 +72,6 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
                                 .map(due -> ", and with skipped ones the " + statistic() + " is "
                                         + due.text())
                                 .orElse(""))
-                .or(() -> skipped)
-                .or(() -> SKIPPED_ONE_IN * account.skipped() < account.offered()
-                        ? Optional.empty()
-                        : Optional.of("clients skipped " + Digits.grouped(account.skipped())
-                                + " of " + Counts.grouped(account.offered(), noun)));
+                .or(() -> skipped);
     }
 }

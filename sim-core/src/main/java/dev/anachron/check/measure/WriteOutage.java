@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 /**
  * A time in which a client's writes got no answer although reads did. Each of those reads ends an outage, so the numbers alone
  * would hide it.
+ *
+ * @param atLeast whether no later write of the client succeeded
  */
-public record WriteOutage(NodeId client, Interval time) {
+public record WriteOutage(NodeId client, Interval time, boolean atLeast) {
     private static final Question<Optional<WriteOutage>> QUESTION = run -> run.parts().stream()
             .flatMap(WriteOutage::within)
             .max(Comparator.comparingLong(one -> one.time.nanos()));
@@ -68,7 +70,9 @@ public record WriteOutage(NodeId client, Interval time) {
             }
             times.add(new Interval(fromNanos, outage.toNanos()));
         }
-        return times.stream().map(time -> new WriteOutage(client, time));
+        return times.stream()
+                .map(time -> new WriteOutage(
+                        client, time, acknowledged.tailSet(time.toNanos()).isEmpty()));
     }
 
     /** A store without any running node is not read-only. */
@@ -105,6 +109,7 @@ public record WriteOutage(NodeId client, Interval time) {
     /** As a sentence without its full stop. */
     public String text() {
         return "reads were answered, but no write of " + client + " for "
-                + SimTime.length(time.nanos()) + " from " + SimTime.moment(time.fromNanos());
+                + (atLeast ? "at least " : "") + SimTime.length(time.nanos()) + " from "
+                + SimTime.moment(time.fromNanos());
     }
 }

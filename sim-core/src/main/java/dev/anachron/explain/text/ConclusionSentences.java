@@ -12,7 +12,6 @@ import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
-
 import java.util.List;
 
 /** The sentences with which stories end. */
@@ -86,7 +85,7 @@ record ConclusionSentences(Notation say) {
         if (conclusion instanceof Conclusion.Stale stale) {
             return client + " got "
                     + (operation.isRead()
-                            ? "an old answer: "
+                            ? "a stale read: "
                             : "an answer that ignored an earlier change: ")
                     + say.change(stale.change()) + " had been "
                     + (stale.acknowledged() ? "acknowledged " : "committed ")

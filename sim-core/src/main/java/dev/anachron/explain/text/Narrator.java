@@ -1,9 +1,9 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.CoordinationClaim;
@@ -17,10 +17,11 @@ import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.CriticalPaths;
-
+import dev.anachron.trace.FaultType;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
 public final class Narrator {
@@ -47,7 +48,7 @@ public final class Narrator {
                 operation == null ? -1 : operation.id(), claim.atNanos(), text, notation.named());
     }
 
-    private String words(Claim claim) {
+    String words(Claim claim) {
         if (claim instanceof Step step) {
             return new StepSentences(notation).of(step);
         } else if (claim instanceof CoordinationClaim one) {
@@ -75,9 +76,13 @@ public final class Narrator {
         return claims.stream().map(one -> sentence(one).text()).collect(Collectors.joining(" "));
     }
 
-    /** What happened to whom in a story. The sentence may lack its capital letter. */
-    public Optional<String> outcome(List<Claim> story) {
-        return ShortAnswer.outcome(story).map(this::words).map(ControlCharacters::escaped);
+    /**
+     * Short wordings of a story's cause, the fullest first.
+     *
+     * @param blamed whether a fault of a type may be named
+     */
+    public Stream<String> causes(Claims story, Predicate<FaultType> blamed) {
+        return new CauseSentences(this, story, blamed).wordings();
     }
 
     /** A part of a critical path, beginning with its length. */

@@ -63,7 +63,7 @@ class ExplanationTest {
                         c1 asked for x.
                         n1 still believed that it led term 1, and did not know that n3 led term 2 since 2.214 s.
                         n1 answered x = 102 (entry 2@1) from its own state, unchecked.
-                        So c1 got an old answer: write x=303 had been acknowledged 43 ms before the read began.
+                        So c1 got a stale read: write x=303 had been acknowledged 43 ms before the read began.
                         """);
     }
 
@@ -196,7 +196,7 @@ class ExplanationTest {
         assertThat(verdict.reason()).contains(named);
         assertThat(explain(new Linearizable(), history, trace))
                 .contains("n1 committed " + named)
-                .contains("So c2 got an old answer: " + named)
+                .contains("So c2 got a stale read: " + named)
                 .contains("n2 answered that x had no value, from what it has applied, up to 1@1.")
                 .doesNotContain("nil");
     }

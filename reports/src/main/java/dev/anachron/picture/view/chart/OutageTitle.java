@@ -3,26 +3,16 @@ package dev.anachron.picture.view.chart;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
-import dev.anachron.check.measure.Outages;
-import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
+import dev.anachron.report.LongestOutage;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
-
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The longest outage of a run, as the title of a chart over time. */
 public final class OutageTitle {
-    /** A shorter outage is rather one slow request. */
-    private static final long SHORTEST_NANOS = 100 * SimTime.MILLI;
-
-    private record Outage(NodeId client, Interval time, boolean onlyWrites) {}
 
     private final Judged judged;
 
@@ -30,45 +20,19 @@ public final class OutageTitle {
         this.judged = judged;
     }
 
-    /** {@code c1 got no answer for 3.2 s when 3 of 5 nodes were down}; empty without an outage worth a title. */
+    /** {@code c1 had an outage of 3.2 s when 3 of 5 nodes were down}; empty without an outage worth a title. */
     public static Optional<String> of(Judged judged) {
         return new SharedData<>(OutageTitle.class, () -> new OutageTitle(judged).find()).in(judged);
     }
 
     private Optional<String> find() {
-        long servedNanos = judged.run().history().operations().stream()
-                .filter(one -> one.ok() && one.process() != Operation.BEFORE_ALL)
-                .mapToLong(Operation::returnedNanos)
-                .min()
-                .orElse(0);
-        Stream<Outage> whole = Outages.of(judged.dossier()).byClient().entrySet().stream()
-                .flatMap(client -> client.getValue().stream()
-                        .map(time -> new Outage(client.getKey(), time, false)));
-        Stream<Outage> writes = WriteOutage.longest(judged.dossier())
-                .map(one -> new Outage(one.client(), one.time(), true))
-                .stream();
-        return Stream.concat(whole, writes)
-                .filter(one ->
-                        one.time.nanos() >= SHORTEST_NANOS && !isStartUp(one.time, servedNanos))
-                // An outage of writes must be much longer to matter more than one of everything.
-                .max(Comparator.comparingLong(one -> one.time.nanos() / (one.onlyWrites ? 2 : 1)))
-                .map(this::text);
-    }
-
-    /** A cluster needs a moment for its first election, during which it may already answer some reads. */
-    private boolean isStartUp(Interval time, long servedNanos) {
-        boolean early = time.fromNanos() < servedNanos || time.toNanos() < SimTime.SECOND;
-        return early
-                && time.nanos() < judged.run().simulatedNanos() / 4
-                && faults(time).stream()
-                        .allMatch(fault ->
-                                fault.atNanos() == 0 && fault.untilNanos() > time.toNanos());
-    }
-
-    private String text(Outage outage) {
-        return outage.client + (outage.onlyWrites ? "'s writes" : "") + " got no answer"
-                + (judged.dossier().parts().size() > 1 ? " from one shard" : "") + " for "
-                + Durations.text(outage.time.nanos()) + when(outage.time);
+        return LongestOutage.ofWrites(judged)
+                .map(one -> one.client() + "'s writes had an outage of " + one.length()
+                        + when(one.time()))
+                .or(() -> LongestOutage.of(judged)
+                        .map(one -> one.client() + " had an outage of " + one.length()
+                                + (judged.dossier().parts().size() > 1 ? " at one shard" : "")
+                                + when(one.time())));
     }
 
     private String when(Interval time) {

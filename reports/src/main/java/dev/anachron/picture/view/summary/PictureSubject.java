@@ -3,7 +3,6 @@ package dev.anachron.picture.view.summary;
 import dev.anachron.base.Counts;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.CoordinationClaim;
-
 import java.util.List;
 
 /**
@@ -68,7 +67,7 @@ public record PictureSubject(
     public enum Kind {
         NOTHING("", "", ""),
         /** A read returned a value that had been replaced. */
-        OLD("old!", "old answer", "old answers"),
+        OLD("old!", "stale read", "stale reads"),
         /**
          * A read returned a value older than an earlier read did, though neither value was
          * certainly replaced.

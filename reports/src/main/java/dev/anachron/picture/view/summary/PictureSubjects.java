@@ -8,6 +8,9 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.lost.NothingLost;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
@@ -15,8 +18,6 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.MeasureName;
-import dev.anachron.report.Phrases;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Subjects;
 import dev.anachron.spi.Fact;
@@ -70,8 +71,8 @@ public final class PictureSubjects {
         Kind kind = kind(judged, focus, wrong);
         Operation missed = kind == Kind.IMPOSSIBLE ? contradicted(judged, focus) : focus.missed();
         // The number in the picture is the one in the mark, if both count the same errors.
-        boolean counted = Phrases.counts(subject)
-                && (Phrases.toldBy(subject).equals(focus.finding().checker())
+        boolean counted = MeasureWords.countsErrors(subject)
+                && (MeasureWords.toldBy(subject).equals(focus.finding().checker())
                         || kind == Kind.TWICE);
         // Of transactions that contradict each other, the last one that only reads shows it best.
         Operation last = kind == Kind.MIXED
@@ -143,13 +144,13 @@ public final class PictureSubjects {
     }
     /** The operation that took as long as the measure says, or else a typical write. */
     private static PictureSubject typical(Judged judged, String subject) {
-        MeasureName name = MeasureName.of(subject);
-        boolean latency = name.isLatency();
+        boolean latency = Waits.isLatency(subject);
         if (!latency && !subject.equals("messages-per-operation")) {
             return PictureSubject.GOOD;
         }
-        String kind = latency ? name.operation() : "write";
-        Predicate<Operation> asked = one -> one.ok() && one.isRead() == kind.equals("read");
+        boolean reads =
+                OperationLatency.named(subject).filter(OperationLatency::reads).isPresent();
+        Predicate<Operation> asked = one -> one.ok() && one.isRead() == reads;
         List<Operation> sorted = judged.run().history().operations().stream()
                 .filter(asked)
                 .sorted(Comparator.comparing(Operation::latencyNanos))

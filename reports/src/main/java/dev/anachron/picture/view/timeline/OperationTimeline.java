@@ -164,7 +164,7 @@ public final class OperationTimeline {
         }
         return String.format(
                 Locale.ROOT,
-                "%s of %d operations by %d clients, from %s; %d returned an old value",
+                "%s of %d operations by %d clients, from %s; %d were stale",
                 near ? "Close view" : "Timeline",
                 lanes.values().stream().mapToInt(List::size).sum(),
                 lanes.size(),

@@ -121,7 +121,7 @@ class ChartsTest {
     void whoWaitsInVainIsNotServed() {
         assertThat(small("availability").text())
                 .startsWith("""
-                        title: c1 got no answer for 2.5 s, from 4.5 s on
+                        title: c1 had an outage of 2.5 s, from 4.5 s on
                         subtitle: Availability · base: at worst 0 %, at 2.6 s
                         """)
                 .contains(

@@ -140,7 +140,7 @@ class LatencyAndStalenessTest {
     @Test
     void aPercentileAmongTimeOutsIsOverTheTimeOut() {
         Figure figure = new LatencyChart().draw(outage(HUNDRED_PER_SECOND));
-        assertThat(figure.title()).isEqualTo("c1 got no answer for 4 s during the fault");
+        assertThat(figure.title()).isEqualTo("c1 had an outage of 4.0 s during the fault");
         assertThat(figure.text())
                 .contains("points \"read timed out\" read cross\n  2 400 !\n")
                 .contains("line read\n  0 2\n  10 2\nline read dashed\n  0 400\n  10 400\n")

@@ -82,7 +82,7 @@ class StillsTest {
                 y: lanes base · c1, idle · c1
                 band: 3.401 .. 4.201 partition n1 | n2 n3
                 guide: 4.001 here it broke
-                spans "old value read" violation full
+                spans "stale read" violation full
                   lane 0: 4 .. 4.001 "read x → nil"
                 spans "timed out or given up" indeterminate thin
                   lane 0: 3.401 .. 3.5
@@ -101,7 +101,7 @@ class StillsTest {
                         .text())
                 .contains("guide: 1.702 here it broke")
                 .contains("""
-                        spans "old value read" violation full
+                        spans "stale read" violation full
                           lane 0: 1.7 .. 1.702 "read x → 1"
                         """);
     }

@@ -17,7 +17,6 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -32,7 +31,7 @@ import java.util.stream.Collectors;
 
 /** A lane for each client with a bar for each operation, for slides. */
 public final class OperationsChart extends AbstractChart implements Chart {
-    private static final String STALE = "old value read";
+    private static final String STALE = "stale read";
     private static final int COLUMNS = 1000;
     private static final int RECORDED_CLIENTS_AT_MOST = 24;
 

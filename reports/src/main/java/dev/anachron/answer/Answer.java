@@ -1,0 +1,113 @@
+package dev.anachron.answer;
+
+import dev.anachron.report.Caveat;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Sentence;
+import dev.anachron.scenario.Told;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * The answer to a scenario's question as a sentence.
+ *
+ * @param word {@code Yes.}, {@code No.}, {@code Not always.} or similar; empty if the sentence does
+ *     not begin with one
+ * @param parts the sentence in pieces
+ * @param more additional sentences, such as {@linkplain Caveat caveats}; often empty
+ */
+public record Answer(String word, List<Part> parts, String more) {
+
+    private static final int LONGEST_WORD = 24;
+
+    public Answer {
+        parts = List.copyOf(parts);
+    }
+
+    /**
+     * A piece of a sentence.
+     *
+     * @param role {@code wrong} for the extent of an error, {@code second} for a derived second sentence, otherwise empty
+     */
+    public record Part(String text, String role) {}
+
+    /** The answer without its additional sentences; empty if the table is the answer. */
+    public String text() {
+        return (word + " " + parts.stream().map(Part::text).collect(Collectors.joining())).strip();
+    }
+
+    /**
+     * The answer of the scenario's author if the run confirms it; otherwise one derived from the
+     * runs.
+     */
+    public static Answer of(Report report) {
+        if (report.variants().isEmpty()) {
+            return new Answer("", List.of(new Part("Nothing ran.", "")), "");
+        }
+        List<Part> spoken = AuthorTemplates.of(report);
+        Answer reply = spoken.isEmpty() ? derived(report) : apart(spoken);
+        return new Answer(
+                reply.word,
+                reply.parts,
+                (reply.more + " " + String.join(" ", Caveat.sentences(report))).strip());
+    }
+
+    /** Separates {@code Yes.} or another short answer from the rest. */
+    private static Answer apart(List<Part> spoken) {
+        String first = spoken.get(0).text();
+        int end = first.indexOf(". ") + 1;
+        if (end == 0 || end > LONGEST_WORD) {
+            return new Answer("", spoken, "");
+        }
+        List<Part> rest = new ArrayList<>(spoken);
+        rest.set(0, new Part(first.substring(end).stripLeading(), ""));
+        return new Answer(first.substring(0, end), rest, "");
+    }
+
+    private static Answer derived(Report report) {
+        VariantHeadline written = VariantHeadline.of(report.variants().get(0), report.summary());
+        String word = word(report, written);
+        Told told = report.scenario().told();
+        boolean withheld = !told.answer().isEmpty() && told.unanswered().contains("");
+        return new Answer(
+                word,
+                new GeneratedAnswer(report).parts(word),
+                withheld
+                        ? "The author's answer is left out: it was written for another set-up or seed."
+                        : "");
+    }
+
+    /**
+     * The author's own Yes, if this run errs like the one that the author knew. Without an author, a question may be about
+     * something good. One run in which something happens answers only the question whether it can happen.
+     */
+    private static String word(Report report, VariantHeadline written) {
+
+        Judged first = report.variants().get(0);
+        boolean demonstrates = first.variant().expectations().stream()
+                .anyMatch(one -> one.demand() instanceof Expectation.Violated);
+        if (!demonstrates || !claimsPossibility(report.scenario())) {
+            return "";
+        }
+        return switch (written.style()) {
+            case "bad" -> report.scenario().told().unanswered().contains("") ? "" : "Yes.";
+            case "good" -> report.summary().main() == 0 ? "Not in this run." : "";
+            default -> "";
+        };
+    }
+
+    /**
+     * Whether the author claims that something can happen, which a single run can prove. The format has no key for this: the
+     * question begins with {@code Can}, and the answer with {@code Yes.}
+     */
+    private static boolean claimsPossibility(Scenario scenario) {
+        return scenario.question().toLowerCase(Locale.ROOT).startsWith("can ")
+                && !scenario.told().answer().isEmpty()
+                && scenario.told().answer().get(0).parts().get(0) instanceof Sentence.Words words
+                && words.text().startsWith("Yes.");
+    }
+}

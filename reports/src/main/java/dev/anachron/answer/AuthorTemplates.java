@@ -1,0 +1,152 @@
+package dev.anachron.answer;
+
+import dev.anachron.answer.Answer.Part;
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Report;
+import dev.anachron.report.Texts;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.scenario.Sentence;
+import dev.anachron.scenario.Sentence.Blank;
+import dev.anachron.scenario.Sentence.Named;
+import dev.anachron.scenario.Sentence.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The author's own sentences with the values of this run. A sentence is used only if the author
+ * vouches for the set-up of every variant that it mentions, and these were tested and met their
+ * expectations.
+ */
+public final class AuthorTemplates {
+    private final Report report;
+
+    private AuthorTemplates(Report report) {
+        this.report = report;
+    }
+
+    /**
+     * The sentences that are true for this run; none if the first is not, since the others follow
+     * it.
+     */
+    public static List<Part> of(Report report) {
+        AuthorTemplates spoken = new AuthorTemplates(report);
+        List<Part> parts = new ArrayList<>();
+        for (Sentence sentence : report.scenario().told().answer()) {
+            List<Part> filled = spoken.filled(sentence);
+            if (filled.isEmpty() && parts.isEmpty()) {
+                return List.of();
+            }
+            if (!filled.isEmpty() && !parts.isEmpty()) {
+                parts.add(new Part(" ", ""));
+            }
+            parts.addAll(filled);
+        }
+        return parts;
+    }
+
+    /** The sentence with values; empty if one is missing. */
+    private List<Part> filled(Sentence sentence) {
+        if (!bearsOut("") || !sentence.variants().stream().allMatch(this::bearsOut)) {
+            return List.of();
+        }
+        List<Part> parts = new ArrayList<>();
+        for (Sentence.Part part : sentence.parts()) {
+            Optional<Part> filled = part instanceof Words words
+                    ? Optional.of(new Part(words.text(), ""))
+                    : part instanceof Named named
+                            ? ran(named.variant())
+                                    .map(one -> new Part("‘" + one.variant().name() + "’", ""))
+                            : part instanceof Blank blank ? value(blank) : Optional.empty();
+            if (filled.isEmpty()) {
+                return List.of();
+            }
+            parts.add(filled.get());
+        }
+        return parts;
+    }
+
+    private boolean bearsOut(String variant) {
+        return !report.scenario().told().unanswered().contains(variant)
+                && ran(variant).filter(AuthorTemplates::bearsOut).isPresent();
+    }
+
+    public static boolean bearsOut(Judged judged) {
+        return judged.met() && judged.vacuity().isEmpty();
+    }
+
+    /** The run of a variant. The scenario as written is the variant without changes. */
+    private Optional<Judged> ran(String name) {
+        return report.variants().stream()
+                .filter(judged -> name.isEmpty()
+                        ? isAsWritten(judged.variant())
+                        : judged.variant().name().equals(name))
+                .findFirst();
+    }
+
+    private boolean isAsWritten(Variant variant) {
+        return variant.equals(report.variants().get(0).variant())
+                && variant.changes().isEmpty();
+    }
+
+    private Optional<Part> value(Blank blank) {
+        Judged judged = ran(blank.variant()).orElseThrow();
+        if (blank.name().equals(Sentence.CLIENT) || blank.name().equals(Sentence.SERVER)) {
+            return party(judged, blank.name()).map(name -> new Part(name, ""));
+        }
+        boolean counts = MeasureWords.countsErrors(blank.name());
+        // A count of 0 needs another sentence, unless the author expects it.
+        boolean counted = !blank.noun().isEmpty()
+                && judged.expectations().stream()
+                        .noneMatch(met -> met.expectation().subject().equals(blank.name()));
+        return Findings.measured(judged, blank.name())
+                .filter(measured -> Double.isFinite(measured.value()))
+                .filter(measured -> !counted || measured.value() != 0)
+                .map(measured -> new Part(
+                        text(measured, blank.noun()),
+                        counts && measured.value() > 0 ? "wrong" : ""));
+    }
+
+    private static String text(Measured measured, String noun) {
+        String value = measured.result().marked(bareValue(measured));
+        if (noun.equals("times") && (measured.value() == 1 || measured.value() == 2)) {
+            return measured.value() == 1 ? "once" : "twice";
+        }
+        if (noun.isEmpty() || measured.value() != 1) {
+            return (value + " " + noun).strip();
+        }
+        return "1 " + noun.replaceFirst("ies$", "ys").replaceFirst("s$", "");
+    }
+
+    private Optional<String> party(Judged judged, String role) {
+        Optional<Operation> wrong =
+                Focus.of(judged).flatMap(focus -> Optional.ofNullable(focus.wrong()));
+        return role.equals(Sentence.CLIENT)
+                ? wrong.map(operation -> operation.client().name())
+                : wrong.flatMap(operation -> Optional.ofNullable(operation.servedBy()))
+                        .map(node -> node.name());
+    }
+
+    private static String bareValue(Measured measured) {
+        double value = measured.value();
+        if (measured.measure().equals("availability")) {
+            return Texts.percent(value, "more than ", "less than ");
+        }
+        return switch (measured.unit()) {
+            case "/s" -> measured.with(value).text();
+            case "%" -> Texts.percent(value / 100, "more than ", "less than ");
+            case "ms" -> value == 0 ? "0 ms" : Texts.span((long) (value * SimTime.MILLI));
+            default ->
+                value == Math.rint(value)
+                        ? Texts.quantity(value, measured.unit())
+                        : Digits.fixed(value, 1);
+        };
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anachron.answer;
+
+import dev.anachron.answer.Answer.Part;
+import dev.anachron.base.ControlCharacters;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.text.Narrator;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import dev.anachron.report.RerunSentences;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.Texts;
+import dev.anachron.report.TwoHolders;
+import dev.anachron.report.VariantSummary;
+import dev.anachron.scenario.Told;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/** The answer without an author: the main variant's result, then its cause. */
+final class GeneratedAnswer {
+    private static final int WORDS_AT_MOST = 40;
+
+    /** Nodes word their own reasons, which may use notation that only the story explains. */
+    private static final Pattern NOTATION = Pattern.compile(";|\\d@\\d|(entry|index|slot) \\d");
+
+    private final Report report;
+    private final Judged main;
+    private final VariantSummary shown;
+
+    GeneratedAnswer(Report report) {
+        this.report = report;
+        this.main = report.main();
+        this.shown = report.summary().variant(main);
+    }
+
+    /** The sentences after an opening such as "Yes."; none if nothing was asked and nothing broke, since the table is then the answer. */
+    List<Part> parts(String opening) {
+        Told told = report.scenario().told();
+        if (told.about().isEmpty()
+                && told.answer().isEmpty()
+                && !shown.wrong()
+                && shown.violations().isEmpty()) {
+            return List.of();
+        }
+        String where = report.variants().size() > 1 ? "in ‘" + shown.name() + "’, " : "";
+        String result = Texts.sentence(where + ResultSentences.clause(main, shown.subject()));
+        String rest = Stream.concat(
+                        ResultSentences.otherHarm(main, shown)
+                                .map(harm -> ResultSentences.clause(main, harm.subject()))
+                                .stream(),
+                        ResultSentences.reservation(main, shown).stream())
+                .reduce((harm, more) -> harm + ", and " + more)
+                .map(clause -> (shown.wrong() ? " Also, " : " But ") + clause + ".")
+                .filter(text -> fits(opening + " " + result + text))
+                .orElse("");
+        String cause = causes().filter(one -> !NOTATION.matcher(one).find())
+                .map(one -> " " + ControlCharacters.escaped(one))
+                .filter(one -> fits(opening + " " + result + one + rest))
+                .findFirst()
+                .orElse("");
+        return Stream.of(new Part(result, shown.wrong() ? "wrong" : ""), new Part(cause + rest, ""))
+                .filter(part -> !part.text().isEmpty())
+                .toList();
+    }
+
+    private static boolean fits(String answer) {
+        return answer.strip().split(" +", -1).length <= WORDS_AT_MOST;
+    }
+
+    /** The wordings of the cause, the fullest first; none if the story is about something else than the result. */
+    private Stream<String> causes() {
+        Finding finding = shown.finding();
+        if (shown.subject().equals(Subjects.OUTCOME)) {
+            return TwoHolders.of(main).map(two -> two.clause() + ".").stream();
+        } else if (finding == null || !explainsResult(finding)) {
+            return Stream.empty();
+        }
+        Claims story = new Claims(main.claims(finding));
+        Narrator narrator = new Narrator(main.dossier());
+        return Stream.concat(
+                new AnswerReasons(main, story, narrator).sentence().stream(),
+                narrator.causes(story, new RerunSentences(main, finding)::mayBlame));
+    }
+
+    private boolean explainsResult(Finding finding) {
+        String subject = shown.subject();
+        String told = finding.checker();
+        if (shown.wrong()) {
+            return MeasureWords.toldBy(told).equals(MeasureWords.toldBy(subject)) || main.met();
+        }
+        return told.equals(subject)
+                || (shown.status() == Status.UNKNOWN
+                        && Waits.isAbout(told)
+                        && !MeasureWords.isOfStaleness(subject));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.anachron.answer;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.check.lattice.LevelMap;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.check.txn.Isolation;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.report.Findings;
+import dev.anachron.report.HistoryReport;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.OverallVerdict;
+import dev.anachron.report.Texts;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The question about a recorded history, and its answer. */
+public final class HistoryAnswer {
+    private final Judged judged;
+    private final List<Finding> deciding;
+    private final OverallVerdict overall;
+
+    public HistoryAnswer(HistoryReport report) {
+        this.judged = report.judged();
+        this.deciding = report.deciding();
+        this.overall = OverallVerdict.of(deciding);
+    }
+
+    public String question() {
+        return "Does this history keep the promise" + (deciding.size() == 1 ? " " : "s ")
+                + Texts.names(deciding.stream().map(Finding::checker).toList()) + "?";
+    }
+
+    /** The finding to explain. A level that only breaks with a weaker one has its proof there. */
+    public Finding explained() {
+        Finding first = overall.findings().get(0);
+        return overall.status() == Status.INVALID
+                        && levels().followsFromWeaker(judged.verdicts(), first.checker())
+                ? levels().brokenBelow(judged.verdicts(), first.checker())
+                        .flatMap(name -> Findings.named(judged, name))
+                        .orElse(first)
+                : first;
+    }
+
+    private LevelMap levels() {
+        return IsolationChecker.judges(judged.run().history()) ? Isolation.MAP : Lattice.MAP;
+    }
+
+    public VariantHeadline mark() {
+        String names = Enumerations.all(overall.names());
+        boolean one = overall.findings().size() == 1;
+        return switch (overall.status()) {
+            case VALID ->
+                new VariantHeadline(
+                        "",
+                        names + (one ? " holds" : " hold"),
+                        "",
+                        overall.tested() ? "good" : "open");
+            case INVALID -> new VariantHeadline("", names + " violated", "", "bad");
+            case UNKNOWN -> new VariantHeadline("", names + " undecided", "", "open");
+        };
+    }
+
+    public Answer reply() {
+        String word = switch (overall.status()) {
+            case VALID -> overall.tested() ? "Yes." : "Yes, but nothing tested it.";
+            case INVALID -> "No.";
+            case UNKNOWN -> "Undecided.";
+        };
+        List<Answer.Part> parts = new ArrayList<>();
+        String harm = overall.status() == Status.INVALID ? harm() : "";
+        if (!harm.isEmpty()) {
+            parts.add(new Answer.Part(harm + " ", "wrong"));
+        }
+        Finding shown = explained();
+        parts.add(new Answer.Part(
+                (deciding.contains(shown) ? "" : "It breaks even ‘" + shown.checker() + "’: ")
+                        + Texts.closed(shown.verdict().reason()),
+                ""));
+        return new Answer(word, parts, strongest());
+    }
+
+    private String harm() {
+        double lost = Findings.number(judged, "lost-writes");
+        if (lost > 0) {
+            // An empty answer of an unordered queue is compared with only one of the items that it
+            // missed.
+            boolean queue = Durability.lost(judged.dossier()).stream()
+                    .anyMatch(one -> one.command() instanceof Command.Enqueue);
+            return (queue ? "At least " : "") + Counts.of((long) lost, "acknowledged write")
+                    + (lost == 1 ? " is" : " are") + " missing in the end.";
+        }
+        return Findings.number(judged, "stale-reads") > 0 ? staleReads() : "";
+    }
+
+    /** Empty if the history cannot tell. */
+    public String staleReads() {
+        double stale = Findings.number(judged, "stale-reads");
+        if (Double.isNaN(stale)) {
+            return "";
+        }
+        double millis = Findings.number(judged, "staleness.max");
+        int known = Staleness.of(judged.dossier()).size();
+        String reads = Counts.of(known, "read")
+                + (known < judged.run().history().reads().count() ? " that can be measured" : "");
+        return stale == 0
+                ? "None of " + reads + " is known to be stale."
+                : (long) stale + " of " + reads + (stale == 1 ? " was" : " were") + " stale"
+                        + (millis > 0 ? ", by up to " + Findings.text(judged, "staleness.max") : "")
+                        + ".";
+    }
+
+    private String strongest() {
+        List<String> held = levels().strongest(judged.verdicts(), Verdict::tested);
+        return overall.status() == Status.VALID || held.isEmpty()
+                ? ""
+                : "Strongest that held: " + String.join(", ", held) + ".";
+    }
+}

@@ -1,0 +1,114 @@
+package dev.anachron.answer;
+
+import dev.anachron.base.Counts;
+import dev.anachron.check.FailureCount;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.check.words.MeasureSentences;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.check.words.PromiseWords;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.LongestOutage;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.TwoHolders;
+import dev.anachron.report.UnspreadWrites;
+import dev.anachron.report.VariantSummary;
+import java.util.List;
+import java.util.Optional;
+
+/** The result of one variant as clauses, for its answer and its card. */
+public final class ResultSentences {
+    /** A good result must not hide an availability below this. */
+    private static final double MOSTLY_AVAILABLE = 0.9;
+
+    private ResultSentences() {}
+
+    /** The value of a measure, or the state of a promise. */
+    static String clause(Judged judged, String subject) {
+        if (subject.equals(Subjects.OUTCOME)) {
+            return TwoHolders.of(judged).map(TwoHolders::brief).orElse("no violation was found");
+        } else if (subject.equals(Subjects.PROMISES)) {
+            return Findings.allHold(Findings.atStake(judged))
+                    ? "no expected promise broke"
+                    : "a promise is undecided";
+        }
+        return promise(judged, subject)
+                        .map(one -> PromiseWords.clause(
+                                one.checker(), one.status(), one.verdict().tested()))
+                        .or(() ->
+                                Findings.measured(judged, subject).map(one -> number(judged, one)))
+                        .orElse("there was nothing to measure")
+                + UnspreadWrites.suffix(judged, subject);
+    }
+
+    /** The promise of this name, or the one that broke without any of the errors that this measure counts. */
+    static Optional<Finding> promise(Judged judged, String subject) {
+        return Findings.named(judged, subject)
+                .or(() -> Findings.named(judged, MeasureWords.promiseOf(subject))
+                        .filter(one -> one.status() == Status.INVALID
+                                && !(Findings.number(judged, subject) > 0)));
+    }
+
+    private static String number(Judged judged, Judged.Measured one) {
+        FailureCount failures = one.result().failures();
+        if (Double.isNaN(Findings.compared(judged, one.measure()))) {
+            return failures.areAll() ? failures.text() : "there was nothing to measure";
+        } else if (one.measure().equals("stale-reads") && one.value() > 0) {
+            return staleReads(judged);
+        }
+        return MeasureSentences.clause(one.measure(), one.value(), one.unit(), judged.dossier())
+                + ShownLatency.of(one.measure(), judged.dossier())
+                        .flatMap(ShownLatency::reservation)
+                        .map(hidden -> " (" + hidden + ")")
+                        .orElse("");
+    }
+
+    /** {@code 67 of 186 reads were stale, by up to 1.7 s}. */
+    public static String staleReads(Judged judged) {
+        List<ReadStaleness> reads = Staleness.measured(judged.dossier(), "");
+        long stale = reads.stream().filter(ReadStaleness::stale).count();
+        String oldest =
+                (stale == 1 ? ", by " : ", by up to ") + Findings.text(judged, "staleness.max");
+        return stale + " of " + Counts.of(reads.size(), "read") + (stale == 1 ? " was" : " were")
+                + " stale" + (Findings.number(judged, "staleness.max") > 0 ? oldest : "");
+    }
+
+    /** The harm that the result itself does not mention. Beside an error, only lasting harm is worth the room. */
+    static Optional<Harm> otherHarm(Judged judged, VariantSummary shown) {
+        return Harm.besides(judged, shown.subject())
+                .filter(harm ->
+                        !shown.wrong() || (harm.isLasting() && !harm.isAbout(shown.subject())));
+    }
+
+    /** Why a result without an error may flatter: the run tested nothing, or the store was often unavailable. */
+    static Optional<String> reservation(Judged judged, VariantSummary shown) {
+        if (shown.wrong()) {
+            return Optional.empty();
+        } else if (shown.status() == Status.VALID
+                && !judged.vacuity().isEmpty()
+                && promise(judged, shown.subject())
+                        .filter(one -> !one.verdict().tested())
+                        .isEmpty()) {
+            return Optional.of(
+                    judged.undisturbed()
+                            ? "no fault had an effect"
+                            : judged.vacuity().get(0));
+        }
+        boolean told =
+                Subjects.isOfWholeRun(shown.subject()) || shown.subject().equals(Subjects.OUTCOME);
+        boolean often = Findings.number(judged, "availability") < MOSTLY_AVAILABLE;
+        return LongestOutage.ofWrites(judged)
+                .map(outage -> "writes had an outage of " + outage.length())
+                .or(() -> LongestOutage.of(judged)
+                        .filter(outage -> !told && LongestOutage.isLong(judged))
+                        .map(outage -> "an outage took " + outage.length()))
+                .or(() -> LongestOutage.of(judged)
+                        .filter(outage -> !told && often)
+                        .map(outage -> clause(judged, "availability")));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.anachron.answer;
+
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
+import dev.anachron.report.Texts;
+import dev.anachron.report.VariantSummary;
+import java.util.List;
+import java.util.Optional;
+/**
+ * Why a variant came out as it did.
+ *
+ * @param title empty if there is nothing to tell
+ * @param heading the finding in one line
+ * @param steps sentences in the order of events
+ */
+public record Story(String title, String heading, List<Evidence> steps) {
+    static final Story NONE = new Story("", "", List.of());
+
+    /** The story of the variant's finding; empty if it has none. */
+    public static Optional<Story> ofFinding(Judged judged, RunSummary summary) {
+        return summary.focus(judged)
+                .map(focus -> new Story(
+                        Waits.isAbout(focus.finding().checker())
+                                ? "What was waited for"
+                                : focus.isError(judged)
+                                                || summary.variant(judged).wrong()
+                                        ? "Why it broke"
+                                        : "What happened",
+                        focus.heading(judged),
+                        focus.steps(judged)));
+    }
+
+    /** The story of the variant's finding, or else why a promise held. */
+    public static Story of(Judged judged, Report report) {
+        VariantSummary shown = report.summary().variant(judged);
+        return ofFinding(judged, report.summary())
+                .orElseGet(() -> shown.wrong()
+                        ? unpromised(judged, shown)
+                        : new WhyItHeld(judged, report).story());
+    }
+
+    /** The explanation of an error that breaks no promise. */
+    private static Story unpromised(Judged judged, VariantSummary shown) {
+        String more = Findings.names(judged.findings(), Status.INVALID).isEmpty()
+                ? " Yet the store broke no promise: its clients rely on more than it promises."
+                : "";
+        return new Story(
+                "Why it broke",
+                Texts.sentence(ResultSentences.clause(judged, shown.subject())) + more,
+                List.of());
+    }
+}

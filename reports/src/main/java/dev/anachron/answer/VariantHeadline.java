@@ -1,0 +1,132 @@
+package dev.anachron.answer;
+
+import dev.anachron.check.Measurement;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.picture.view.summary.PictureSubject.Kind;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.LongestOutage;
+import dev.anachron.report.RunSummary;
+import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.UnspreadWrites;
+import dev.anachron.report.VariantSummary;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A variant's answer to the scenario's question in a few words:
+ * {@code 0 stale reads, but an outage took 4.1 s}.
+ *
+ * @param value a number with its unit; empty if nothing is counted
+ * @param what the unit of the number, or the state of a promise
+ * @param but its cost or another error; often empty
+ * @param style {@code good}, {@code bad}, {@code plain} for a neutral number, {@code warning} if
+ *     grave harm happened that the question is not about, {@code open} if
+ *     nothing is decided
+ */
+public record VariantHeadline(String value, String what, String but, String style) {
+    /** For a variant in a page of an earlier version. */
+    public static final VariantHeadline NONE = new VariantHeadline("", "", "", "");
+
+    private static final String GOOD = "good";
+    private static final String BAD = "bad";
+    private static final String PLAIN = "plain";
+    private static final String WARNING = "warning";
+    private static final String OPEN = "open";
+
+    private static final Pattern BEFORE_UNIT = Pattern.compile("(\\d) (m?s\\b|%)");
+
+    /** Keeps numbers and their units on one line. */
+    public static String unbroken(String text) {
+        return BEFORE_UNIT.matcher(text).replaceAll("$1\u00a0$2");
+    }
+
+    /** The whole mark. */
+    public String text() {
+        return brief() + addition();
+    }
+
+    /** The rest of the mark with its conjunction; often empty. */
+    public String addition() {
+        return but.isEmpty() ? "" : (wrong() ? ", and " : ", but ") + but;
+    }
+
+    /** The part that answers the question. */
+    public String brief() {
+        return value.isEmpty() ? what : value + " " + what;
+    }
+
+    /** Whether the variant had the error that the question is about. */
+    public boolean wrong() {
+        return style.equals(BAD);
+    }
+
+    public boolean good() {
+        return style.equals(GOOD);
+    }
+
+    public static VariantHeadline of(Judged judged, RunSummary summary) {
+        VariantSummary shown = summary.variant(judged);
+        boolean unharmed = shown.subject().equals(Subjects.OUTCOME) && !shown.wrong();
+        VariantHeadline result = result(
+                judged,
+                unharmed && LongestOutage.of(judged).isPresent()
+                        ? "availability"
+                        : shown.subject());
+        Optional<Harm> harm = ResultSentences.otherHarm(judged, shown);
+        String but = Stream.of(
+                        harm.map(one -> result(judged, one.subject()).brief()).orElse(""),
+                        ResultSentences.reservation(judged, shown).orElse(result.but))
+                .filter(one -> !one.isEmpty())
+                .collect(Collectors.joining(" and "));
+        String style = shown.wrong()
+                ? BAD
+                : harm.filter(Harm::isGrave).isPresent() ? WARNING : style(judged, shown);
+        return new VariantHeadline(result.value, result.what, but, style);
+    }
+
+    /** The style of a variant without the error that the question is about. */
+    private static String style(Judged judged, VariantSummary shown) {
+        String subject = shown.subject();
+        Optional<Measurement> number = Findings.measured(judged, subject).map(Measured::result);
+        if (shown.status() == Status.UNKNOWN) {
+            boolean cost = !Double.isNaN(Findings.compared(judged, subject))
+                    && !MeasureWords.countsErrors(subject);
+            return cost || subject.equals(Subjects.OUTCOME) ? PLAIN : OPEN;
+        }
+        boolean tested = number.map(one -> !one.failures().areAll())
+                .orElse(subject.equals(Subjects.PROMISES) || Harm.isKept(judged, subject));
+        return tested && judged.vacuity().isEmpty() ? GOOD : OPEN;
+    }
+
+    /** A number with its noun and the failures that it leaves out, or else a clause. It has no style yet. */
+    private static VariantHeadline result(Judged judged, String subject) {
+        double value = Findings.compared(judged, subject);
+        if (Double.isNaN(value)
+                || subject.equals(MeasureWords.MONEY)
+                || ResultSentences.promise(judged, subject).isPresent()) {
+            long back = subject.equals("stale-reads") ? SimilarViolations.back(judged) : 0;
+            return back > 0
+                    ? new VariantHeadline(Long.toString(back), Kind.BACK.counted(back), "", "")
+                    : new VariantHeadline("", ResultSentences.clause(judged, subject), "", "");
+        }
+        Measured measured = judged.measured(subject);
+        Optional<String> hidden = ShownLatency.of(subject, judged.dossier())
+                .flatMap(ShownLatency::reservation)
+                .or(measured::failuresLeftOut)
+                .filter(text -> !MeasureWords.countsErrors(subject)
+                        || measured.result().failures().areAll());
+        String noun = MeasureWords.of(subject).after(value)
+                + SelectedMeasure.suffix(subject)
+                + UnspreadWrites.suffix(judged, subject);
+        return new VariantHeadline(Findings.text(judged, subject), noun, hidden.orElse(""), "");
+    }
+}

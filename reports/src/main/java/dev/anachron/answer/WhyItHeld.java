@@ -1,0 +1,202 @@
+package dev.anachron.answer;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.QuorumSets;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.Safeguards;
+import dev.anachron.explain.outage.OutageStory;
+import dev.anachron.explain.text.Narrator;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Focus;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import dev.anachron.report.Steps;
+import dev.anachron.report.Texts;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Span;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why a promise held: by the rule that a node followed here and not in the variant that broke it, and by what an
+ * operation had to wait for.
+ */
+public final class WhyItHeld {
+    private static final int FEW = 2;
+
+    private final Judged judged;
+    private final Report report;
+
+    /** The finding of the main variant; null for none. */
+    private final @Nullable Focus reference;
+
+    private final Narrator narrator;
+    private final List<Evidence> steps = new ArrayList<>();
+
+    WhyItHeld(Judged judged, Report report) {
+        this.judged = judged;
+        this.report = report;
+        this.narrator = new Narrator(judged.dossier());
+        this.reference = report.summary().focus(report.main()).orElse(null);
+    }
+
+    /** The promise that the story is about: the one that another variant broke, or else the scenario's. */
+    public static Optional<Finding> kept(Judged judged, Report report) {
+        return Stream.concat(
+                        report.summary().focus(report.main()).stream()
+                                .map(other -> other.finding().checker()),
+                        Stream.of(report.summary().promise()))
+                .flatMap(name -> Findings.named(judged, name).stream())
+                .filter(finding -> finding.verdict().status() == Status.VALID)
+                .findFirst();
+    }
+
+    Story story() {
+        VariantHeadline mark = VariantHeadline.of(judged, report.summary());
+        Finding kept = kept(judged, report).orElse(null);
+        if (kept == null) {
+            return mark.value().isEmpty() || mark.good()
+                    ? Story.NONE
+                    : new Story("What happened", Texts.sentence(mark.text()), List.of());
+        }
+        if (reference != null) {
+            Safeguards.firstDifference(judged.run().trace(), report.main().run().trace())
+                    .ifPresent(path ->
+                            tell("Unlike in ‘" + report.main().variant().name() + "’, ", path));
+        }
+        examples().forEach(this::tell);
+        if (reference == null) {
+            QuorumSets.overlap(judged.dossier()).forEach(claim -> tell("", claim));
+        }
+        if (steps.isEmpty()) {
+            Safeguards.commonestRefusal(judged.run().trace()).ifPresent(path -> tell("", path));
+        }
+        steps.sort(Comparator.comparingLong(Evidence::atNanos));
+        Set<String> said = new TreeSet<>();
+        steps.removeIf(step -> !said.add(step.text()));
+        return new Story("Why it held", heading(kept, mark), List.copyOf(steps));
+    }
+
+    /** The kept promise, or the number of errors if these are what went wrong in the other variant. */
+    private String heading(Finding kept, VariantHeadline mark) {
+        String broken = reference == null ? "" : reference.finding().checker();
+        boolean counted = mark.good() && MeasureWords.countsErrors(broken);
+        String checker = counted ? broken : kept.checker();
+        return checker + ": "
+                + Texts.closed(counted ? mark.brief() : kept.verdict().reason())
+                + difference(checker);
+    }
+
+    /** Names the variant that broke the promise. */
+    private String difference(String kept) {
+        if (reference == null || !kept.equals(reference.finding().checker())) {
+            return "";
+        }
+
+        Variant there = report.main().variant();
+        String broke = " ‘" + there.name() + "’ "
+                + (MeasureWords.countsErrors(kept) ? "had such errors" : "broke this promise");
+        return broke + ".";
+    }
+
+    /** The counterparts of the operation that went wrong in the other variant; or else the first change since the first fault. */
+    private List<Operation> examples() {
+        List<Operation> all = judged.run().history().operations();
+        Operation wrong = reference == null ? null : reference.wrong();
+        long faultNanos = judged.dossier().timeline().faults().stream()
+                .mapToLong(Span::fromNanos)
+                .findFirst()
+                .orElse(0);
+        Stream<Operation> counterparts = wrong == null
+                ? Stream.empty()
+                : all.stream()
+                        .filter(one -> one.client().equals(wrong.client()))
+                        .filter(one -> wrong.isRead()
+                                ? one.isRead() && one.returnedNanos() >= wrong.invokedNanos()
+                                : one.command().equals(wrong.command()))
+                        .limit(wrong.isRead() ? FEW : 1);
+        List<Operation> found = counterparts.toList();
+        return !found.isEmpty()
+                ? found
+                : all.stream()
+                        .min(Comparator.comparing(Operation::isRead)
+                                .thenComparing(one -> one.returnedNanos() < faultNanos))
+                        .stream()
+                        .toList();
+    }
+
+    private void tell(String beginning, Claim path) {
+        steps.add(new Evidence(
+                -1, path.atNanos(), beginning + narrator.sentence(path).text(), List.of()));
+    }
+
+    private void tell(Operation operation) {
+        String after = SimTime.span(operation.latencyNanos());
+        String end;
+        if (operation.ok()) {
+            end = operation.isRead()
+                    ? ", and " + operation.servedBy() + " answered" + how(operation) + ": "
+                            + Value.brief(operation.value()) + "."
+                    : ", which was acknowledged after " + after + ".";
+        } else if (operation.outcome() == Outcome.FAIL && !operation.isRead()) {
+            end = ", which was refused after " + after + ".";
+        } else {
+            end = " and waited in vain "
+                    + (operation.returnedNanos() == SimTime.NEVER
+                            ? "until the run ended"
+                            : "for " + after + ", then it gave up")
+                    + (operation.isRead()
+                            ? ": rather no answer than one that may be wrong."
+                            : ". It was not told that it had been done.");
+        }
+        List<Claim> waits = new OutageStory(
+                        new StoryBuilder(judged.dossier().part(operation)),
+                        operation.client(),
+                        new Interval(
+                                operation.invokedNanos(),
+                                Math.min(
+                                        operation.returnedNanos(),
+                                        judged.dossier().endNanos())))
+                .stretches(false).stream()
+                        .flatMap(longest -> longest.claims().stream())
+                        .filter(RollCall.class::isInstance)
+                        .limit(1)
+                        .toList();
+        steps.add(new Evidence(
+                operation.id(),
+                operation.invokedNanos(),
+                Steps.asked(operation)
+                        + end
+                        + (waits.isEmpty() ? "" : " " + narrator.paragraph(waits)),
+                Stream.concat(
+                                Stream.of(operation.client()),
+                                Stream.ofNullable(operation.servedBy()))
+                        .toList()));
+    }
+
+    /** The node's own account of its answer, unless that is a list of the replicas' versions. */
+    private String how(Operation read) {
+        Fact.Served served = Exchange.of(read, judged.run().trace()).account();
+        return served == null || !served.heard().isEmpty()
+                ? ""
+                : " from " + served.how().prose();
+    }
+}

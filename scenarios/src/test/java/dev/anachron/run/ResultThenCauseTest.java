@@ -1,0 +1,55 @@
+package dev.anachron.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A generated answer gives the result and then its cause, and the terminal tells the same story. */
+class ResultThenCauseTest {
+    @TempDir
+    private Path out;
+
+    @Test
+    void aWritersSingleLevelGetsANotice() {
+        assertThat(Ran.of("validate", "src/test/resources/dev/anachron/answers/single-level.yaml")
+                        .err())
+                .contains("consistency: { writes: all }");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            disk-overload       | p99 write latency was over .* n1's disk could not keep up | 350 of 776 | at most 1.1 s
+            lagging-follower    | Reads were stale by up to .* n3 got messages late | 2.321 s bob asked n3 | x=401
+            slower-than-timeout | The longest outage was .* Elections kept failing | began a new term | unavailable-for
+            sloppy              | reads were stale, .* did not overlap | asked n5 and n1 to stand in | let n5 stand in
+            retry-storm         | n1 could not keep up with requests and their retries | n1 paused | were delayed
+            closed-lag          | was stale, .* a copy at least 3 s old | r asked n3 | 2@1. r got
+            only-a-follower     | The median write took over 1 s | may not ask the leader n1 | later, either
+            late-replay         | of reads were stale. .* only 100 ms | 53.2 % | 74 stale reads
+            shared-round        | The median read took | took 26 ms | NextOperation
+            bounded-untested    | No read was answered after | at least 4.0 s | despite
+            stalled-follower    | Reads were stale by | why reads were | 17 stale reads instead
+            stalled-leader      | There was nothing to measure | from n1 yet (926 ms | after 917 ms
+            paused-follower     | The slowest write took | an outage of 2.7 s | a write waited 14.1 ms
+            blackout            | The store was linearizable. But an outage | kept linearizable | reads were answered
+            failover            | Clients were served .* The leader n1 went down, and n2 took over 145 ms later | c's retry timer | RetryDue
+            isolated-leader     | The longest outage .* The leader n1 was cut off | Without the partition | unavailable-for
+            processor-overload  | n2 could not keep up | overloaded | timer
+            never-elected       | Clients were served 0 % .* stood for election | none of 8 | unavailable-for
+            expired-tombstone   | was stale, .* had deleted x | (no tombstone) | x=1 from n2
+            batches             | The main cost was writing to disk | p99 write latency | timer
+            throughput          | The main cost was writing to disk | 14.7/s | latency.write
+            """)
+    void aRun(String name, String answer, String said, String unsaid) {
+        String file = "src/test/resources/dev/anachron/answers/" + name + ".yaml";
+        String all = Ran.of("run", file, "--no-report", "--out", out.toString()).out();
+        assertThat(all.replaceAll("\\s+", " ")).contains(said).doesNotContain(unsaid);
+        assertThat(all.substring(all.lastIndexOf("\n\n")).replace('\n', ' '))
+                .containsPattern(answer);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.anachron.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.Sample;
+import dev.anachron.answer.Answer;
+import dev.anachron.answer.RunTable;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.engine.Simulation;
+import dev.anachron.generated.ScenarioGenerator;
+import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.page.PageView;
+import dev.anachron.page.ReportPage;
+import dev.anachron.page.VariantView;
+import dev.anachron.report.Blame;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.run.blame.Blaming;
+import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+/** Table, answer, page and blame say the same. {@code -Danachron.summaries=500} tries more generated scenarios. */
+@Tag("long")
+class SummariesAgreeTest {
+    static LongStream numbers() {
+        return LongStream.rangeClosed(1, Long.getLong("anachron.summaries", 20));
+    }
+
+    static List<String> names() {
+        return Sample.of(new Library().names());
+    }
+
+    @ParameterizedTest
+    @MethodSource("numbers")
+    void inAGeneratedScenario(long number) {
+        try {
+            check(ScenarioGenerator.numbered(number).load().scenario());
+        } catch (InvalidScenarioException refused) {
+            Assumptions.abort("the generator also writes invalid scenarios");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void inTheCatalogue(String name) throws Exception {
+        check(ScenarioLoader.load(new Library().find(name), Overrides.NONE).scenario());
+    }
+
+    private static void check(Scenario scenario) {
+        List<Judged> checked =
+                Judgement.check(Runs.simulate(scenario, Simulation::run, Progress.NONE));
+        List<Judged> blamed = RunSummary.of(scenario, checked).applyTo(checked);
+        boolean generated = scenario.told().answer().isEmpty();
+        Report report = Runs.compose(
+                scenario,
+                blamed.stream()
+                        .map(one -> generated ? StoryCauses.of(one, scenario) : one)
+                        .toList(),
+                new Runs.Maker("", ""));
+        PageView page = PageView.of(report, film -> "");
+        assertThat(page.table()).isEqualTo(RunTable.of(report, false));
+        assertThat(page.shown().row().name()).isEqualTo(report.main().variant().name());
+        assertThat(ReportPage.body(page)).doesNotContain("Infinity", "NaN");
+        for (int i = 0; i < blamed.size(); i++) {
+            checkMainViolation(blamed.get(i), page.table());
+            checkLowerBound(blamed.get(i), page.variants().get(i), page.table());
+        }
+        if (generated) {
+            checkAnswer(report);
+        }
+    }
+
+    private static void checkMainViolation(Judged judged, RunTable table) {
+        judged.mostTelling().ifPresent(first -> {
+            if (judged.findings().contains(first)) {
+                assertThat(cell(table, judged, "promises").orElseThrow())
+                        .matches("broke " + first.checker() + "([ ,].*)?");
+            } else {
+                assertThat(cell(table, judged, MeasureWords.label(first.checker())))
+                        .isPresent();
+            }
+        });
+        judged.shown()
+                .filter(judged.findings()::contains)
+                .ifPresent(told -> assertThat(judged.mostTelling()).contains(told));
+    }
+
+    private static void checkLowerBound(Judged judged, VariantView view, RunTable table) {
+        boolean atLeast = judged.measured("unavailable-for").result().atLeast();
+        assertThat(view.row().longestWait().startsWith("at least")).isEqualTo(atLeast);
+        cell(table, judged, "longest outage")
+                .ifPresent(text -> assertThat(text).isEqualTo(view.row().longestWait()));
+        assertThat(view.charts())
+                .extracting(chart -> chart.figure().heading().title())
+                .noneMatch(title -> atLeast && title.matches("\\S+ had an outage of \\d.*"));
+    }
+
+    private static void checkAnswer(Report report) {
+        String answer = Answer.of(report).text();
+        assertThat(answer.split(" ", -1)).hasSizeLessThanOrEqualTo(40);
+        assertThat(answer).doesNotContain(";", "@");
+        assertThat(report.main()
+                        .run()
+                        .trace()
+                        .of(Sent.class)
+                        .map(sent -> sent.message().type())
+                        .distinct())
+                .as(answer)
+                .noneMatch(type -> answer.matches(".*[^.] " + type + "\\b.*"));
+        if (report.main().mostTelling().isPresent() && answer.contains("was cut off, and")) {
+            Blame blame = Objects.requireNonNull(Blaming.of(report.main()).blame());
+            assertThat(IntStream.range(0, blame.suspects().size())
+                            .filter(blame::needs)
+                            .mapToObj(i -> blame.suspects().get(i).fault().type()))
+                    .as(answer)
+                    .contains(FaultType.PARTITION);
+        }
+    }
+
+    private static Optional<String> cell(RunTable table, Judged judged, String heading) {
+        return table.parts().stream()
+                .filter(part -> part.headings().contains(heading))
+                .flatMap(part -> part.rows().stream()
+                        .filter(row -> !part.headings().contains("variant")
+                                || row.get(0).equals(judged.variant().name()))
+                        .map(row -> row.get(part.headings().indexOf(heading))))
+                .findFirst();
+    }
+}

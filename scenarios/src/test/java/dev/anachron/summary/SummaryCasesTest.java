@@ -1,0 +1,129 @@
+package dev.anachron.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plain scenarios with the rows and sentences that answer their questions. */
+@Tag("long")
+class SummaryCasesTest {
+    @TempDir
+    private Path out;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        sleeping-leader        | bob read price n1 answered 10. Stale by .* untested: linearizable .* still believed
+        own-write              | base broke linearizable, read-your-writes.* session broke .* kept .*read-your-writes
+        score-backwards        | broke linearizable, monotonic-reads
+        raft-safe              | kept linearizable
+        rw-choices             | r1w1 broke linearizable.* did not overlap
+        minority-write         | ann write x=. No answer
+        converge               | 5.. s .* 1.. s
+        failover-loss          | broke durability.* acknowledged writes were lost
+        lock-pause             | Granted with token 2 .* broke mutual-exclusion
+        two-offices            | ann read .* answered
+        slow-follower          | 8.66 ms .* 58.7 ms
+        gc-tail                | median p99 .* writes \\d+ of \\d+ 8.66 ms 8[\\d.]+ ms
+        how-stale              | by up to 2.9 s. n3 was cut off
+        level-cost             | 2.02 ms .* 82.1 ms .* 202 ms
+        lease-saves            | 40.1 ms .* 20 ms
+        quorum-hides-gc        | reads \\d+ of \\d+ 8[\\d.]* ms 8[\\d.]* ms
+        bounded                | bounded .* % [\\d.]+ ms .*eventual .* % [12].. s
+        sync-price             | 2.32 ms .* 72.7 ms
+        cache-ttl              | by up to 1.8 s.* time to live
+        congestion             | The p99 write latency was 129 ms. The main cost was the network
+        timeout-outage         | % 2\\d\\d ms .* % 1.3 s
+        three-way              | % 2.. s
+        pause-length           | elections short .* 1 long .* 2 variant
+        which-side             | west got no answer
+        write-all-pause        | % 1.. s .* 100 % 0 ms
+        follower-returns       | % 2\\d\\d ms .* 100 % 0 ms
+        delay-spike            | % 2.. s
+        etcd-two-down          | % [23].. s
+        primary-crash          | % 4\\d\\d ms
+        zab-leader             | The longest outage was 3\\d\\d ms. The leader n3 was paused
+        copies-never-agree     | untested: convergence .* add 'final-reads'. Nothing tested convergence
+        alphabetical-violation | broke durability
+        deaf-follower          | elections 50[\\d.]* % .* 3\\d kept
+        deaf-remedies          | base 70.. % .* pre-vote 100 % .* check-quorum 96.. %
+        consul-labels          | In ‘both’, .* had been paused and was cut off
+        sync-is-called-leader  | sync kept linearizable
+        late-hand-over         | TimeoutNow.* after it had told another node to take over. $
+        script-outage          | b read x n. answered 1
+        levels                 | strong reads .* 0 % bounded reads .* ms eventual reads .* 3.. s
+        names                  | answered
+        """)
+    void theTerminalAnswers(String name, String pattern) {
+        Ran ran = Ran.of("run", file(name), "--no-report", "--out", out.toString());
+        assertThat((ran.err() + ran.out()).replaceAll("\\s+", " "))
+                .containsPattern(pattern)
+                .doesNotContain("Nothing was expected", "clients skipped", "replica-timeout");
+        assertThat(ran.out().lines().skip(2).filter(line -> !line.contains(out.toString())))
+                .allMatch(line -> line.length() <= 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"blame-another-promise, durability", "how-stale, linearizable"})
+    void blameAndShrinkKeepTheFaultThatRunNames(String name, String promise) {
+        assertThat(Ran.of("blame", file(name)).out())
+                .contains(promise + " violated", "needed    partition");
+        assertThat(Ran.of("run", file(name), "--blame", "--no-report", "--out", out + "/run")
+                        .out())
+                .contains("broke " + promise, "to blame     " + promise);
+        assertThat(Ran.of("shrink", file(name), "--runs", "60", "--out", out + "/shrunk")
+                        .out())
+                .contains("partition");
+    }
+
+    @Test
+    void anEndlessOutageIsALowerBoundEverywhere() {
+        assertThat(page("endless-outage"))
+                .content()
+                .contains("outage of at least 2.0 s", ">at least 2.0 s<")
+                .doesNotContain("Infinity s");
+        assertThat(Ran.of("compare", "--twin", file("endless-outage"), "--set", "duration=6s")
+                        .out())
+                .contains("at least 1.98 s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"healthy-variant-pictured", "pause-length"})
+    void theWorseVariantIsPictured(String name) {
+        assertThat(page(name)).content().contains("class=\"variant shown\" id=\"variant-2\"");
+    }
+
+    @Test
+    void manyGroupsAreMergedExceptInTheDetails() {
+        String[] run = {
+            "run",
+            file("eight"),
+            "--no-report",
+            "--out",
+            out.toString(),
+            "--set",
+            "clients.+={ name: more, workload: register }",
+            "--details"
+        };
+        assertThat(Ran.of(run).out()).contains("more reads");
+        assertThat(Ran.of(Arrays.copyOf(run, run.length - 1)).out())
+                .contains("groups are merged")
+                .doesNotContain("more reads");
+    }
+
+    private Path page(String name) {
+        Ran.of("run", file(name), "--charts", "none", "--out", out.toString());
+        return out.resolve("report.html");
+    }
+
+    private static String file(String name) {
+        return "src/test/resources/dev/anachron/summary/" + name + ".yaml";
+    }
+}

@@ -1,0 +1,73 @@
+package dev.anachron.check.words;
+
+import dev.anachron.base.Digits;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.measure.ShownLatency;
+import java.util.Optional;
+
+/** The value of a measure as a clause: {@code 3 reads were stale}. Every lower bound is marked. */
+public final class MeasureSentences {
+    private MeasureSentences() {}
+
+    /** The clause for a value in the measure's own unit. It never begins with a name. */
+    public static String clause(String name, double value, String unit, Dossier run) {
+        Optional<ShownLatency> latency = ShownLatency.of(name, run);
+        if (latency.isPresent()) {
+            return withAmount(name, value, latency.get().value().text());
+        }
+        Optional<Measure> measure = Measures.named(name);
+        Measurement found =
+                measure.map(one -> one.marking(value, run)).orElse(Measurement.exactly(value));
+        return withAmount(name, value, amount(name, found, unit))
+                + measure.filter(one -> !MeasureWords.of(name).isCount()
+                                || (value == 0 && found.failures().areAll()))
+                        .flatMap(found::failuresLeftOutBy)
+                        .map(text -> " (" + text + ")")
+                        .orElse("");
+    }
+
+    /** A clause on a measure whose value is already in words, for a run that is not kept. */
+    public static String withAmount(String measure, double value, String amount) {
+        if (measure.equals(MeasureWords.MONEY)) {
+            return value == 0
+                    ? "no money was lost"
+                    : "the total " + (value > 0 ? "fell" : "rose") + " by "
+                            + Math.abs((long) value);
+        } else if (value == 0 && measure.equals("unavailable-for")) {
+            return "there was no outage";
+        }
+        MeasureWords words = MeasureWords.of(
+                value == 0 && MeasureWords.isOfStaleness(measure) ? "stale-reads" : measure);
+        boolean singular = value == 0 || value == 1;
+        return words.clause()
+                        .replace("#", value == 0 && words.isCount() ? "no" : amount)
+                        .replace("(s)", singular ? "" : "s")
+                        .replace("(were)", singular ? "was" : "were")
+                + SelectedMeasure.suffix(measure);
+    }
+
+    /** The value with few digits, its unit and its mark. */
+    public static String amount(String measure, Measurement result, String unit) {
+        boolean share = measure.equals("availability") || measure.startsWith("ok-fraction");
+        return result.marked(
+                share ? number(100 * result.value(), "%") : number(result.value(), unit));
+    }
+
+    private static String number(double value, String unit) {
+        if (!Double.isFinite(value)) {
+            return Double.isNaN(value) ? "not measured" : "longer than the run";
+        }
+        return switch (unit) {
+            case "ms" ->
+                value >= 999.5 ? Digits.fixed(value / 1000, 1) + " s" : Digits.brief(value) + " ms";
+            case "/s" ->
+                (value < 100 ? Digits.brief(value) : Digits.grouped(Math.round(value))) + "/s";
+            case "%" -> Digits.percent(value, 1) + " %";
+            default -> (Digits.text(value, value < 1 ? 3 : 1) + " " + unit).strip();
+        };
+    }
+}

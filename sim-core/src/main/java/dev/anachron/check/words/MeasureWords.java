@@ -1,0 +1,162 @@
+package dev.anachron.check.words;
+
+import dev.anachron.check.SelectedMeasure;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The words for a measure.
+ *
+ * @param noun its name without an article; plural for a count
+ * @param singular the noun after a 1; empty if the measure is no count
+ * @param clause states its value, for which it has {@code #}. In a count, {@code (s)} and {@code (were)} follow the number.
+ */
+public record MeasureWords(String noun, String singular, String clause) {
+    public static final String MONEY = "missing-money";
+
+    /** Counts of errors. */
+    private static final Map<String, ErrorCount> ERRORS = new LinkedHashMap<>();
+
+    /** By a pattern of names, whose groups the words may use. The first match decides. */
+    private static final Map<String, MeasureWords> ALL = new LinkedHashMap<>();
+
+    /**
+     * @param promise the promise whose violation explains such errors; empty for none
+     * @param breaks whether each of them breaks that promise
+     */
+    private record ErrorCount(String promise, boolean breaks) {}
+
+    static {
+        breaking("stale-reads", "linearizable", "# read(s) (were) stale");
+        breaking("lost-writes", "durability", "# acknowledged write(s) (were) lost");
+        breaking("lost-updates", "mutual-exclusion", "# update(s) under a lock (were) lost");
+        error("lost-additions", "durability", "the last read lacked # acknowledged addition(s)");
+        error("lost-items", "durability", "# acknowledged item(s) (were) missing in the last read");
+        error("surplus-additions", "", "the last read had # addition(s) too many");
+        error("returned-items", "", "# deleted item(s) came back");
+        error("double-claims", "", "# claim(s) succeeded for a name that was already taken");
+        error("empty-reads", "", "# read(s) came back empty after a value had been written");
+        error("belated-writes", "", "# write(s) took effect after the client had given up");
+        ERRORS.put(MONEY, new ErrorCount("constant-total", false));
+
+        count("aborts", "aborted attempt(s)", "# attempt(s) at a transaction (were) aborted");
+        count("elections", "election(s)", "# election(s) (were) won");
+        count("refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
+        count("wake-ups", "notification(s)", "watching clients got # notification(s)");
+        count("woken-at-once", "client(s) woken at once", "one change woke at most # client(s)");
+        count("longest-queue", "queued request(s)", "the longest queue at a node had # request(s)");
+        count("siblings.max", "value(s) in one answer", "a read returned at most # value(s)");
+        count("staleness.versions.max", "missed version(s)", "reads missed at most # version(s)");
+        count(
+                "messages-per-operation",
+                "message(s) per operation",
+                "an operation cost # message(s) on average");
+        count("requests.(.+)", "$1 request(s)", "# request(s) (were) $1");
+
+        amount("availability", "availability", "clients were served # of the time");
+        amount("unavailable-for", "longest outage", "");
+        amount("ok-fraction", "share of successful requests", "# of requests succeeded");
+        amount("throughput", "throughput", "");
+        amount("converged-after", "time to converge", "");
+        amount("behind-for", "time behind", "a node stayed behind for #");
+        amount("stale-share", "share of stale reads", "# of reads were stale");
+        amount("staleness.max", "greatest staleness", "reads were stale by up to #");
+        amount("utilisation.(.+)", "utilisation of the busiest $1", "");
+        amount("fresh-at.(.+)", "share of fresh reads $1 after a write", "");
+        amount("fresh-after.(p9+).*", "$1 of the time until reads are fresh", "");
+        amount("within-versions.1", "share of reads of the latest version", "");
+        amount("within-versions.(.+)", "share of reads of the latest $1 versions", "");
+        amount("probe.(read|write).(.+)", "$2 of the probe's $1 latency", "");
+        amount("latency.(read|write).*p50", "median $1 latency", "the median $1 took #");
+        amount("latency.(read|write).*mean", "mean $1 latency", "$1s took # on average");
+        amount("latency.(read|write).*max", "greatest $1 latency", "the slowest $1 took #");
+        amount("latency.(read|write).*p999", "p99.9 $1 latency", "");
+        amount("latency.(read|write).*(p[0-9]+)", "$2 $1 latency", "");
+        amount("(.+).p50", "median $1", "");
+        amount("(.+).max", "greatest $1", "");
+        amount("(.+).(mean|p[0-9]+)", "$2 $1", "");
+        amount("(.*)", "$1", "");
+    }
+
+    private static void breaking(String name, String promise, String clause) {
+        error(name, promise, clause);
+        ERRORS.put(name, new ErrorCount(promise, true));
+    }
+
+    private static void error(String name, String promise, String clause) {
+        count(name, name.replace('-', ' ').replaceFirst("s$", "(s)"), clause);
+        ERRORS.put(name, new ErrorCount(promise, false));
+    }
+
+    private static void count(String name, String noun, String clause) {
+        ALL.put(name, new MeasureWords(noun.replace("(s)", "s"), noun.replace("(s)", ""), clause));
+    }
+
+    private static void amount(String name, String noun, String clause) {
+        ALL.put(
+                name,
+                new MeasureWords(noun, "", clause.isEmpty() ? "the " + noun + " was #" : clause));
+    }
+
+    /** The words for a measure, without the clients that its name may select. */
+    public static MeasureWords of(String measure) {
+        String whole = SelectedMeasure.wholeOf(measure);
+        MeasureWords exact = ALL.get(whole);
+        if (exact != null) {
+            return exact;
+        }
+        var found = ALL.entrySet().stream()
+                .filter(one -> whole.matches(one.getKey()))
+                .findFirst()
+                .orElseThrow();
+        UnaryOperator<String> filled =
+                words -> whole.replaceFirst(found.getKey(), words).replace('-', ' ');
+        MeasureWords words = found.getValue();
+        return new MeasureWords(
+                filled.apply(words.noun), filled.apply(words.singular), filled.apply(words.clause));
+    }
+
+    /** The noun with its clients, as a heading: {@code median read latency (europe only)}. */
+    public static String label(String measure) {
+        return of(measure).noun + SelectedMeasure.suffix(measure);
+    }
+
+    public boolean isCount() {
+        return !singular.isEmpty();
+    }
+
+    /** The noun after a number: {@code stale read} after a 1. */
+    public String after(double value) {
+        return value == 1 && isCount() ? singular : noun;
+    }
+
+    public static boolean countsErrors(String measure) {
+        return ERRORS.containsKey(measure);
+    }
+
+    /** The promise that each of the counted errors breaks; empty if there is none. */
+    public static String promiseOf(String measure) {
+        ErrorCount errors = ERRORS.get(measure);
+        return errors != null && errors.breaks ? errors.promise : "";
+    }
+
+    /** The promise whose violation explains the counted errors. Any other subject explains itself. */
+    public static String toldBy(String subject) {
+        ErrorCount errors = ERRORS.get(subject);
+        return errors == null || errors.promise.isEmpty() ? subject : errors.promise;
+    }
+
+    /** The measure that counts the violations of a promise. */
+    public static Optional<String> countOf(String promise) {
+        return ERRORS.keySet().stream()
+                .filter(one -> promiseOf(one).equals(promise))
+                .findFirst();
+    }
+
+    /** Whether the measure says how many reads were stale, or how stale. */
+    public static boolean isOfStaleness(String measure) {
+        return measure.startsWith("stale");
+    }
+}

@@ -1,0 +1,193 @@
+package dev.anachron.explain.text;
+
+import dev.anachron.base.Enumerations;
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.HeldVersion;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.RollCall;
+import dev.anachron.explain.ShortAnswer;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.TransactionClaim;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/** The cause of a story in few words, without types of messages and numbers of entries. */
+record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blamed) {
+    /** The mistakes whose details need the notation of logs or messages. */
+    private static final Map<Class<?>, String> SUMMARIES = new LinkedHashMap<>();
+
+    /** The kinds of claims whose sentences in the story are plain enough. */
+    private static final List<Class<?>> PLAIN = List.of(
+            Copy.Rule.class,
+            Copy.ClockError.class,
+            Copy.OfVersions.class,
+            Copy.Believed.class,
+            Copy.Unflushed.class,
+            Copy.Unsaved.class,
+            Copy.Merged.class,
+            Copy.Replaced.class,
+            Copy.Gone.class,
+            Step.SentUnderLock.class,
+            Step.Belated.class,
+            Path.Stopped.class,
+            Path.Leaderless.class,
+            OutageClaim.Unheard.class,
+            ConsensusClaim.VotedTwice.class,
+            CoordinationClaim.class,
+            NodeClaim.Unread.class,
+            TransactionClaim.Missed.class,
+            TransactionClaim.Unchecked.class,
+            TransactionClaim.SkewedSnapshot.class,
+            TransactionClaim.SplitSnapshot.class);
+
+    static {
+        SUMMARIES.put(ConsensusClaim.Forgot.class, "A node forgot in a crash what it had stored.");
+        SUMMARIES.put(ConsensusClaim.VotedForOlderLog.class, "A node voted for an older log.");
+        SUMMARIES.put(ConsensusClaim.Miscounted.class, "A node counted an invalid reply.");
+        SUMMARIES.put(ConsensusClaim.Removed.class, "A node removed an entry without a reason.");
+        SUMMARIES.put(ConsensusClaim.Kept.class, "A node kept an entry that its leader lacked.");
+        SUMMARIES.put(ConsensusClaim.BrokePromise.class, "An acceptor broke its promise.");
+        SUMMARIES.put(ConsensusClaim.SameBallot.class, "One ballot was used twice.");
+        SUMMARIES.put(ConsensusClaim.Unready.class, "A new leader answered before it caught up.");
+        SUMMARIES.put(Copy.Executed.class, "A request was executed more than once.");
+        SUMMARIES.put(OutageClaim.Candidacies.class, "Nodes stood for election again and again.");
+    }
+
+    /** The mechanism with what completes it, and then the mechanism alone. */
+    Stream<String> wordings() {
+        // A power cut lets nodes forget their votes, too, but the lost write is what matters.
+        String mechanism = Stream.<Claim>concat(
+                        story.all(Copy.Unflushed.class), ShortAnswer.ranked(story.list()).stream())
+                .findFirst()
+                .or(() -> story.last(TransactionClaim.Deadlock.class))
+                .map(this::of)
+                .orElse("");
+        Stream<String> more = Stream.of(
+                        story.last(Copy.Rule.class),
+                        story.last(Copy.ClockError.class),
+                        story.last(TransactionClaim.Unchecked.class))
+                .<Claim>flatMap(Optional::stream)
+                .map(this::of)
+                .filter(one -> !one.equals(mechanism));
+        return mechanism.isEmpty()
+                ? Stream.empty()
+                : Stream.concat(more.map(one -> mechanism + " " + one), Stream.of(mechanism));
+    }
+
+    /** Empty if the claim has no short sentence. */
+    private String of(Claim claim) {
+        if (claim instanceof Step.Unaware unaware) {
+            return after(unaware.own().node(), "still believed that it was the leader");
+        } else if (claim instanceof Copy.Behind behind) {
+            return after(
+                    behind.node(),
+                    "answered before it had " + (behind.logged() ? "applied" : "received")
+                            + " the write");
+        } else if (claim instanceof Copy.Lacked lacked) {
+            return after(lacked.node(), "answered from a copy that lacked the write");
+        } else if (claim instanceof Copy.ElectedWithout elected) {
+            return elected.node() + " became the leader without having every write.";
+        } else if (claim instanceof Copy.Outnumbered lost) {
+            return outnumbered(lost);
+        } else if (claim instanceof Copy.Overlap sets
+                && HeldVersion.nodes(sets.read().replicas()).stream()
+                        .anyMatch(sets.write().replicas()::contains)) {
+            return "";
+        } else if (claim instanceof RollCall call) {
+            return missingPeers(call);
+        } else if (claim instanceof TransactionClaim.Deadlock) {
+            return "Transactions waited for each other's locks in a deadlock.";
+        }
+        return PLAIN.stream().anyMatch(kind -> kind.isInstance(claim))
+                ? narrator.words(claim)
+                : SUMMARIES.getOrDefault(claim.getClass(), "");
+    }
+
+    /** A sentence about a node, which begins with the fault that kept the news from it. */
+    private String after(NodeId node, String deed) {
+        Stream<FaultType> stops = story.all(Step.Processes.class)
+                .filter(one ->
+                        one.nodes().contains(node) && one.change() == ProcessChanged.Change.PAUSED)
+                .flatMap(one -> Stream.of(FaultType.PAUSE, FaultType.GARBAGE_COLLECTION));
+        Stream<FaultType> links = story.all(Path.Messages.class)
+                .filter(one -> one.to().contains(node))
+                .flatMap(one -> Stream.ofNullable(one.fault()))
+                .map(one -> one.description().type());
+        String faults = Stream.concat(stops, links)
+                .filter(blamed)
+                .map(CauseSentences::effect)
+                .filter(one -> !one.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + deed + ".";
+    }
+
+    private static String effect(FaultType fault) {
+        return switch (fault) {
+            case PARTITION -> "was cut off";
+            case PAUSE, GARBAGE_COLLECTION -> "had been paused";
+            case CRASH, POWER_CUT -> "had been down";
+            case LOSS -> "missed messages";
+            case DELAY, HOLD, JAM -> "got messages late";
+            default -> "";
+        };
+    }
+
+    private static String outnumbered(Copy.Outnumbered lost) {
+        String clock = Stream.of(lost.winner(), lost.loser())
+                .filter(one -> one.byClock()
+                        && lost.winner().errorNanos() > lost.loser().errorNanos())
+                .max(Comparator.comparingLong(one -> Math.abs(one.errorNanos())))
+                .map(one -> " The clock of " + one.node() + " was " + one.error() + ".")
+                .orElse("");
+        return "One write was ranked below another by its "
+                + (lost.winner().isTime() ? "timestamp." : "version.") + clock;
+    }
+
+    /** Only a wait that had too few answers is a cause by itself. */
+    private String missingPeers(RollCall call) {
+        Map<String, List<NodeId>> byState = new LinkedHashMap<>();
+        call.peers().stream()
+                .filter(RollCall.Peer::isObstacle)
+                .forEach(peer -> byState.computeIfAbsent(state(peer), unused -> new ArrayList<>())
+                        .add(peer.node()));
+        List<String> states = byState.entrySet().stream()
+                .map(same -> NodeId.list(same.getValue())
+                        + Notation.were(same.getValue().size()) + " " + same.getKey())
+                .toList();
+        // A short wait must not pass for the reason of a whole outage.
+        boolean minor = story.all(OutageClaim.Outage.class)
+                .anyMatch(one -> !one.stretches().isEmpty()
+                        && 2 * one.stretches().get(0).time().nanos()
+                                < one.atNanos() - one.fromNanos());
+        return minor || !call.tooFew() || states.isEmpty() || byState.containsKey("")
+                ? ""
+                : call.caller() + " waited for " + call.what() + ", but " + Enumerations.all(states)
+                        + ".";
+    }
+
+    private static String state(RollCall.Peer peer) {
+        return switch (peer.fate()) {
+            case DOWN -> "down";
+            case PAUSED -> "paused";
+            case LOST, ANSWER_LOST -> "out of reach";
+            
+            default -> "";
+        };
+    }
+}
