@@ -1,8 +1,10 @@
 package dev.anachron.answer;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
@@ -43,6 +45,7 @@ public record RunTable(List<Table> parts, List<String> notes) {
                 .toList();
         notes.addAll(LoadNotices.windows(report));
         notes.addAll(LoadNotices.deadlines(report));
+        notes.addAll(LoadNotices.byVariant(report, LoadNotices::timeOuts));
         notes.addAll(LoadNotices.identical(report));
         return new RunTable(parts, notes);
     }
@@ -93,7 +96,9 @@ public record RunTable(List<Table> parts, List<String> notes) {
         List<String> measures = Stream.concat(
                         Stream.of(
                                         "availability",
+                                        "ok-fraction",
                                         Subjects.OUTAGE,
+                                        "longest-wait",
                                         "lost-writes",
                                         "elections",
                                         "aborts")
@@ -106,7 +111,7 @@ public record RunTable(List<Table> parts, List<String> notes) {
                 .filter(one -> !measures.isEmpty())
                 .map(one -> Stream.concat(
                                 Stream.of(name(one, report)),
-                                measures.stream().map(measure -> Findings.text(one, measure)))
+                                measures.stream().map(measure -> text(one, measure)))
                         .toList())
                 .toList();
         return Table.of(
@@ -114,6 +119,15 @@ public record RunTable(List<Table> parts, List<String> notes) {
                         .toList(),
                 rows,
                 1);
+    }
+
+    private static String text(Judged judged, String name) {
+        return Measures.BESIDE_AVAILABILITY.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .map(one -> MeasureSentences.amount(
+                        name, one.measurement(judged.dossier()), one.unit()))
+                .orElseGet(() -> Findings.text(judged, name));
     }
 
     private static boolean applies(String measure, Judged judged) {
@@ -126,7 +140,9 @@ public record RunTable(List<Table> parts, List<String> notes) {
                                 ? judged.dossier().parts().size()
                                 : 0);
             case "aborts" -> value > 0;
-            default -> !Double.isNaN(value) && !LongestOutage.queuesForLocks(judged);
+            default ->
+                !Double.isNaN(Findings.number(judged, "availability"))
+                        && !LongestOutage.queuesForLocks(judged);
         };
     }
 

@@ -9,6 +9,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Deadline;
+import dev.anachron.check.measure.LongestWait;
+import dev.anachron.check.measure.OkFraction;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.OperationLatency.Among;
 import dev.anachron.check.measure.Outages;
@@ -42,9 +44,10 @@ public final class LoadNotices {
     /** A client keeps its rate if it skips less than one request in this many. */
     private static final int SKIPPED_ONE_IN = 10;
 
+    private static final double WIDE_GAP = 0.2;
     private static final int MANY_CLIENTS = 10;
 
-    private static final List<String> OF_AVAILABILITY = List.of("availability", "unavailable-for");
+    public static final List<String> OF_AVAILABILITY = List.of("availability", "unavailable-for");
 
     /** @param text a sentence without its capital and full stop */
     public record Notice(String topic, String text) {}
@@ -68,7 +71,7 @@ public final class LoadNotices {
 
     /** {@code from 2 s to 10 s}; empty if the whole run is measured. */
     public static Optional<String> window(Judged judged) {
-        Measuring measuring = judged.variant().setup().measuring();
+        Measuring measuring = judged.dossier().load().measuring();
         Interval time = measuring.window().within(new Interval(0, judged.run().simulatedNanos()));
         return measuring.hasWindow()
                 ? Optional.of("from " + SimTime.length(time.fromNanos()) + " to "
@@ -76,20 +79,46 @@ public final class LoadNotices {
                 : Optional.empty();
     }
 
-    /** A sentence for each measuring window of the variants. */
+    /** A sentence for the measuring windows of the variants. */
     public static List<String> windows(Report report) {
-        return byVariant(
-                report,
-                one -> window(one)
-                        .map(time ->
-                                "Measured " + time + "; promises are judged on the whole run."));
+        return byVariant(report, one -> {
+            Measuring measuring = one.dossier().load().measuring();
+            return window(one)
+                    .map(time -> "Measured " + time
+                            + (measuring.window().equals(measuring.givenWindow())
+                                    ? "; promises are judged on the whole run."
+                                    : ", after the first election."));
+        });
     }
 
-    /** A sentence for each deadline of the variants that had an outage or ask about one. */
+    /** Says so if clients that waited for their time-outs explain why availability is far below the share of successful requests. */
+    public static Optional<String> timeOuts(Judged judged) {
+        Dossier run = judged.dossier();
+        double availability = Findings.number(judged, "availability");
+        Set<NodeId> closed = judged.variant().setup().clients().stream()
+                .filter(one ->
+                        one.workload() != null && !one.settings().insistence().open())
+                .map(one -> one.settings().id())
+                .collect(Collectors.toSet());
+        double waitedNanos = RequestAccount.of(run).stream()
+                .flatMap(one -> one.timedOut().stream())
+                .filter(one -> closed.contains(one.client()))
+                .mapToDouble(one -> RequestAccount.waitNanos(one, run.endNanos()))
+                .sum();
+        return 2 * waitedNanos > (1 - availability) * run.load().loaded().nanos() * closed.size()
+                        && new OkFraction(false).measure(run) - availability > WIDE_GAP
+                ? Optional.of(
+                        "Availability is far below the share of successes, since clients sent nothing until their 'timeout'. With 'arrivals: open' they keep sending.")
+                : Optional.empty();
+    }
+
+    /** A sentence for each deadline of the variants if one had an outage, asks about it, or had a long wait. */
     public static List<String> deadlines(Report report) {
         boolean matters = report.variants().stream()
-                .anyMatch(one -> asked(one).anyMatch(OF_AVAILABILITY::contains)
-                        || LongestOutage.of(one).isPresent());
+                .anyMatch(one -> asksAboutAvailability(one)
+                        || LongestOutage.of(one).isPresent()
+                        || new LongestWait().measure(one.dossier())
+                                > SimTime.toMillis(Deadline.LEAST_NANOS));
         return byVariant(
                 report,
                 one -> Optional.of(one.dossier())
@@ -98,7 +127,8 @@ public final class LoadNotices {
                                 + deadlines(run) + "."));
     }
 
-    private static List<String> byVariant(
+    /** Each sentence once, with the names of its variants unless all have it. */
+    public static List<String> byVariant(
             Report report, Function<Judged, Optional<String>> sentence) {
         Map<String, List<Caveat>> byName = new LinkedHashMap<>();
         report.variants()
@@ -286,8 +316,7 @@ public final class LoadNotices {
 
     private static Optional<Notice> deadline(Judged judged) {
         Dossier run = judged.dossier();
-        if (run.load().measuring().deadlineNanos() > 0
-                || asked(judged).noneMatch(OF_AVAILABILITY::contains)) {
+        if (run.load().measuring().deadlineNanos() > 0 || !asksAboutAvailability(judged)) {
             return Optional.empty();
         }
         return RequestAccount.of(run).stream()
@@ -308,7 +337,7 @@ public final class LoadNotices {
     }
 
     private static Optional<Notice> fewRequests(Judged judged) {
-        return asked(judged).noneMatch(OF_AVAILABILITY::contains)
+        return !asksAboutAvailability(judged)
                 ? Optional.empty()
                 : Outages.unobserved(judged.dossier())
                         .map(pause -> new Notice(
@@ -322,5 +351,9 @@ public final class LoadNotices {
         return Stream.concat(
                 Stream.of(judged.variant().setup().measuring().about()),
                 judged.variant().expectations().stream().map(Expectation::subject));
+    }
+
+    public static boolean asksAboutAvailability(Judged judged) {
+        return asked(judged).anyMatch(OF_AVAILABILITY::contains);
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param atLeast whether the run ended within an outage, which might have become the longest
  */
 public record LongestOutage(NodeId client, Interval time, boolean atLeast) {
-    /** Empty if the store is not to blame for it: the cluster was starting, or the client was stopped or queued for a lock. */
+    /** Empty if the store is not to blame for it: the client was stopped or queued for a lock. */
     public static Optional<LongestOutage> of(Judged judged) {
         Interval window = judged.dossier().load().measuring().window();
         boolean atLeast = new UnavailableFor().isLowerBound(judged.dossier(), "");
@@ -26,7 +26,7 @@ public record LongestOutage(NodeId client, Interval time, boolean atLeast) {
                 .flatMap(client -> client.getValue().stream()
                         .map(time ->
                                 new LongestOutage(client.getKey(), time.within(window), atLeast)))
-                .filter(one -> one.time.nanos() > 0 && !one.isStartUp(judged))
+                .filter(one -> one.time.nanos() > 0)
                 .max(Comparator.comparingLong(one -> one.time.nanos()))
                 .filter(one -> !one.isOfStoppedClient(judged) && !queuesForLocks(judged));
     }
@@ -35,9 +35,8 @@ public record LongestOutage(NodeId client, Interval time, boolean atLeast) {
     public static Optional<LongestOutage> ofWrites(Judged judged) {
         return WriteOutage.longest(judged.dossier())
                 .map(one -> new LongestOutage(one.client(), one.time(), one.atLeast()))
-                .filter(one -> !one.isStartUp(judged)
-                        && SimTime.toMillis(one.time.nanos())
-                                >= 2 * Findings.number(judged, Subjects.OUTAGE));
+                .filter(one -> SimTime.toMillis(one.time.nanos())
+                        >= 2 * Findings.number(judged, Subjects.OUTAGE));
     }
 
     /** {@code 2.0 s}, or {@code at least 2.0 s}. */
@@ -58,17 +57,6 @@ public record LongestOutage(NodeId client, Interval time, boolean atLeast) {
     public static boolean queuesForLocks(Judged judged) {
         return judged.run().history().operations().stream()
                 .anyMatch(one -> one.ok() && one.command().locks());
-    }
-
-    private boolean isStartUp(Judged judged) {
-        return judged.dossier().timeline().leaderships().stream()
-                        .limit(1)
-                        .anyMatch(first -> time.contains(first.fromNanos()))
-                && time.nanos() < judged.run().simulatedNanos() / 4
-                && judged.run().faults().stream()
-                        .allMatch(fault ->
-                                (fault.atNanos() == 0 && fault.untilNanos() > time.toNanos())
-                                        || fault.atNanos() > time.toNanos());
     }
 
     private boolean isOfStoppedClient(Judged judged) {

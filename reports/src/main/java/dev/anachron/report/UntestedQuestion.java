@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
+import dev.anachron.fault.Targets;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.scenario.Setup;
@@ -45,6 +46,7 @@ final class UntestedQuestion {
         }
         UntestedQuestion run = new UntestedQuestion(judged);
         return run.noElection()
+                .or(run::noLeaderToStrike)
                 .or(run::leaderOutOfSight)
                 .or(run::readsUnanswered)
                 .or(run::noFinalReads)
@@ -153,6 +155,18 @@ final class UntestedQuestion {
                 ? Optional.of("No read was answered"
                         + (lastNanos == 0 ? "" : " after " + SimTime.moment(lastNanos)) + ".")
                 : Optional.empty();
+    }
+
+    /** Random faults often strike during an election, which is no mistake of the scenario. */
+    private Optional<String> noLeaderToStrike() {
+        return judged.run().faults().stream()
+                .filter(fault -> judged.variant().drawn().isNothing()
+                        && fault.nobody().stream()
+                                .map(Targets::role)
+                                .anyMatch(Targets.LEADERS::contains))
+                .findFirst()
+                .map(fault -> "No node led at " + SimTime.moment(fault.atNanos())
+                        + ", so 'leader' in the " + fault.type().noun() + " matched none.");
     }
 
     private Optional<String> noFinalReads() {

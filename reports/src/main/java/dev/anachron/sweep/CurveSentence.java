@@ -58,6 +58,14 @@ public final class CurveSentence {
         } else if (known.size() == 1) {
             return "";
         }
+        if (curve.quantity().hasDeadline()
+                && known.stream()
+                                .map(one -> Math.round(one.tally().mean("deadline")))
+                                .distinct()
+                                .count()
+                        > 1) {
+            return "The settings have different deadlines. To compare them, set 'measure.deadline'.";
+        }
         Optional<Factor> axis = curve.topic().axis();
         String overload = axis.flatMap(one -> points(curve, one, CurveSentence::overload))
                 .map(where -> "Overload began at " + where + ".")

@@ -6,6 +6,7 @@ import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Limits;
+import dev.anachron.report.LoadNotices;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,10 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
     /** Whether it is the length of a time without service, in which failed requests are no news. */
     boolean isOutage() {
         return countsFailures() && unit().equals("ms");
+    }
+
+    boolean hasDeadline() {
+        return LoadNotices.OF_AVAILABILITY.contains(name);
     }
 
     boolean countsFailures() {

@@ -9,7 +9,6 @@ import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.txn.Isolation;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -114,6 +113,15 @@ public final class Remarks {
         }
         if (estimate.failure().isEmpty() && tally.mean("availability") < Estimate.MOSTLY_SERVED) {
             caveats.add("available for " + percent(tally.mean("availability")) + " of the time");
+        }
+        if (estimate.quantity().hasDeadline() && !Double.isNaN(tally.mean("deadline"))) {
+            caveats.add(
+                    estimate.quantity().isOutage()
+                            ? "longest wait " + (failures.failed() > 0 ? "at least " : "")
+                                    + estimate.quantity().text(tally.mean("longest-wait"))
+                            : estimate.quantity().text(100 * tally.mean("ok-fraction"))
+                                    + " of requests succeeded");
+            caveats.add("deadline " + Digits.brief(tally.mean("deadline")) + " ms");
         }
         fewSamples(estimate).ifPresent(caveats::add);
         return caveats;

@@ -194,7 +194,6 @@ class ReportPageTest {
     void columnsOfElectionsAreForThoseWhoElect() {
         assertThat(PAGE).contains("elections</th>");
         assertThat(ReportPage.html(SampleRuns.report(SampleRuns.wrongClocks())))
-                
                 .doesNotContain("elections</th>");
     }
 

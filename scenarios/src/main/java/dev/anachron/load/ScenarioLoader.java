@@ -435,7 +435,11 @@ public final class ScenarioLoader {
                         resolved.drawn(),
                         changed ? List.of() : content.captions(),
                         SystemInPlace.departures(tree, resolved.tree()),
-                        Omissions.of(tree, setup, content.expectations())));
+                        Omissions.of(
+                                tree,
+                                SystemInPlace.departures(tree, resolved.tree()),
+                                setup,
+                                content.expectations())));
                 UnaryOperator<Mapping> marked = changed && !content.captions().isEmpty()
                         ? WrittenFor.NONE::in
                         : UnaryOperator.identity();

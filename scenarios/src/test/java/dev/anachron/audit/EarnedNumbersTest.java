@@ -109,10 +109,7 @@ class EarnedNumbersTest {
                 "--out",
                 folder.toString());
 
-        assertThat(ran.out())
-                .contains(
-                        "nothing put lost-writes to the test",
-                        "writes 0 of");
+        assertThat(ran.out()).contains("nothing put lost-writes to the test", "writes 0 of");
     }
 
     @Test

@@ -270,7 +270,10 @@ class LookTest {
         try (Opened opened = screen.open(screen.pages().dethroned(), "", plain)) {
             assertThat(opened.page().locator("h1").textContent())
                     .isEqualTo("Can a leader that was voted out still answer reads?");
-            assertThat(opened.page().locator("#numbers div:last-of-type tr.first").count()).isEqualTo(2);
+            assertThat(opened.page()
+                            .locator("#numbers div:last-of-type tr.first")
+                            .count())
+                    .isEqualTo(2);
             for (int variant = 1; variant <= 2; variant++) {
                 assertThat(opened.in(variant, ".why").isVisible()).isTrue();
                 assertThat(opened.in(variant, ".still svg.timeline").first().isVisible())

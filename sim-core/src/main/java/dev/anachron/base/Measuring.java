@@ -15,14 +15,39 @@ import java.util.function.Predicate;
  * @param deadlineNanos a request that waits this long counts against availability; 0 for the default
  * @param groups the clients of each group and region
  * @param about the measure or promise that the scenario's question is about; empty if it names none
+ * @param skipsElection whether the window begins after an ordinary first election, since the scenario gives no start
  */
 public record Measuring(
-        Interval window, long deadlineNanos, SortedMap<String, List<NodeId>> groups, String about) {
+        Interval window,
+        long deadlineNanos,
+        SortedMap<String, List<NodeId>> groups,
+        String about,
+        boolean skipsElection) {
     public static final Measuring WHOLE_RUN = new Measuring(
             new Interval(0, SimTime.NEVER),
             0,
             Collections.unmodifiableSortedMap(new TreeMap<>()),
             "");
+
+    /** Measures exactly this window. */
+    public Measuring(
+            Interval window,
+            long deadlineNanos,
+            SortedMap<String, List<NodeId>> groups,
+            String about) {
+        this(window, deadlineNanos, groups, about, false);
+    }
+
+    /** The same with a later start. */
+    public Measuring from(long nanos) {
+        return new Measuring(
+                new Interval(nanos, window.toNanos()), deadlineNanos, groups, about, skipsElection);
+    }
+
+    /** The window as the scenario gave it, with the first election. */
+    public Interval givenWindow() {
+        return skipsElection ? new Interval(0, window.toNanos()) : window;
+    }
 
     public boolean hasWindow() {
         return !window.equals(WHOLE_RUN.window);

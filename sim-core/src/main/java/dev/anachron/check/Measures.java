@@ -5,6 +5,7 @@ import dev.anachron.check.measure.Availability;
 import dev.anachron.check.measure.BehindFor;
 import dev.anachron.check.measure.BelatedWrites;
 import dev.anachron.check.measure.ConvergedAfter;
+import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.Delta;
 import dev.anachron.check.measure.DoubleClaims;
 import dev.anachron.check.measure.ElectionTime;
@@ -13,6 +14,7 @@ import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.check.measure.FreshReads;
 import dev.anachron.check.measure.LongestQueue;
+import dev.anachron.check.measure.LongestWait;
 import dev.anachron.check.measure.LostAdditions;
 import dev.anachron.check.measure.LostItems;
 import dev.anachron.check.measure.LostUpdates;
@@ -41,7 +43,6 @@ import dev.anachron.check.measure.Versions;
 import dev.anachron.check.measure.WakeUps;
 import dev.anachron.check.measure.WithinVersions;
 import dev.anachron.check.measure.WokenAtOnce;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,10 @@ public final class Measures {
                             new OkFraction(false), new OkFraction(true), new ServerMessages()),
                     StableLatency.ALL.stream())
             .toList();
+
+    /** A reader needs these to judge availability and outages. */
+    public static final List<Measure> BESIDE_AVAILABILITY =
+            List.of(new OkFraction(false), new LongestWait(), new Deadline());
 
     private static final Map<String, ClientMeasure> OF_CLIENTS = Stream.concat(
                     ALL.stream(), OperationLatency.EVERY.stream())

@@ -203,6 +203,21 @@ public final class Client implements Node {
             onResponse(from, routed.beyond(), routed.response(), out);
         } else if (message instanceof Response response) {
             onResponse(from, from, response, out);
+        } else if (message instanceof ConnectionRefused refusal) {
+            onRefused(from, refusal, out);
+        }
+    }
+
+    /** Whether it acts on a {@link ConnectionRefused}. A client that needs the leader waits for its retry in any case. */
+    public boolean heedsRefusals() {
+        return waiting != null && !waiting.directed && chooser.isForNearest(waiting);
+    }
+
+    private void onRefused(NodeId from, ConnectionRefused refusal, Outbox out) {
+        chooser.onRefused(from);
+        Waiting current = waiting;
+        if (current != null && refusal.serial() == current.request.serial()) {
+            askAnother(current, chooser.afterRefusal(current, from), out);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.client;
 
-import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
@@ -9,7 +8,6 @@ import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.Service;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The environment of a client in a run.
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param reach the nodes of each shard that it can reach
  * @param services how clients use each shard
  * @param exists whether the run has a node or client of this name
- * @param closed the last time in which a crash kept the connections of a node closed; null for none
+ * @param turns divides the clients among equally near nodes
  */
 public record ClientContext(
         RandomStream random,
@@ -35,7 +33,7 @@ public record ClientContext(
         Reach reach,
         Function<Shard, Service> services,
         Predicate<NodeId> exists,
-        Function<NodeId, @Nullable Interval> closed) {
+        Turns turns) {
 
     /** The interface of the nodes that keep an object. */
     Service service(String key) {

@@ -7,7 +7,10 @@ import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Service;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,9 @@ final class NodeChooser {
     private final ClientContext context;
     private final RandomStream draws;
 
+    /** For the nodes of each shard, this client's own order of them. */
+    private final transient Map<List<NodeId>, List<NodeId>> orders = new LinkedHashMap<>();
+
     /** What the connections of an open client know of leaders; null for other clients. */
     private final @Nullable Sessions shared;
 
@@ -30,7 +36,7 @@ final class NodeChooser {
         this.settings = settings;
         this.context = context;
         this.draws = context.random().child("policy");
-        this.health = new NodeHealth(context, settings.policy());
+        this.health = new NodeHealth(context.clock());
         this.shared = settings.insistence().open() ? newSessions() : null;
     }
 
@@ -122,7 +128,7 @@ final class NodeChooser {
     NodeId afterBehind(Waiting current, NodeId from) {
         Session session = current.session;
         WhenBehind rule = settings.rules().whenBehind();
-        current.isBehind(from);
+        current.excuse(from);
         if (!from.equals(current.asked)) {
             return current.asked;
         }
@@ -140,6 +146,19 @@ final class NodeChooser {
             return next(current);
         }
         return leader != null ? leader : session.after(current.asked);
+    }
+
+    /** A refused request never ran, so even a write may go to the next node at once. A driver with a list tries it again for each request. */
+    NodeId afterRefusal(Waiting current, NodeId from) {
+        current.excuse(from);
+        NodeId next = from.equals(current.asked) ? next(current) : current.asked;
+        return current.hasAsked(next) ? current.asked : next;
+    }
+
+    void onRefused(NodeId from) {
+        if (settings.policy().byDistance()) {
+            health.refused(from);
+        }
     }
 
     /** An answer shows that its node works, even if it comes too late for its operation. */
@@ -231,9 +250,20 @@ final class NodeChooser {
 
     /** The nodes that can serve a level. A local level would mean other replicas in another region, so a driver does not go there. */
     private List<NodeId> able(Request request, Session session) {
+        ReadPolicy policy = policy(request, session);
+        List<NodeId> nodes = session.reachable();
+        if (policy.equals(ReadPolicies.NEAREST)) {
+            nodes = orders.computeIfAbsent(
+                    nodes, all -> context.turns().take(all, context.reach()));
+        } else if (policy.equals(ReadPolicies.REPLICAS) && nodes.size() > 1) {
+            NodeId primary = Objects.requireNonNullElse(
+                    session.leader(),
+                    context.shards().of(request.command().key()).nodes().get(0));
+            nodes = nodes.stream().filter(node -> !node.equals(primary)).toList();
+        }
         return request.level().isLocal() && ReadPolicies.isLikeNearest(settings.policy())
-                ? context.reach().besideFirst(session.reachable())
-                : session.reachable();
+                ? context.reach().besideFirst(nodes)
+                : nodes;
     }
 
     /** The node for this command, if there is only one and this client can reach it. */
@@ -246,7 +276,7 @@ final class NodeChooser {
         return policy(current.request, current.session).equals(ReadPolicies.LEADER);
     }
 
-    private boolean isForNearest(Waiting current) {
+    boolean isForNearest(Waiting current) {
         return ReadPolicies.isLikeNearest(policy(current.request, current.session));
     }
 

@@ -1,9 +1,8 @@
 package dev.anachron.client;
 
-import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-
+import dev.anachron.spi.LocalClock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What one client knows of its nodes: which connections are closed, which nodes left a request unanswered, and when to try
+ * What one client knows of its nodes: which refused a connection, which nodes left a request unanswered, and when to try
  * these again.
  *
  * <p>A driver tests a silent node in the background. Here a copy of a read does that, which delays no operation. A test by a
@@ -25,43 +24,54 @@ final class NodeHealth {
     /** The first delay of Cassandra's Java driver (its manual, Reconnection). */
     private static final long RECONNECT_NANOS = SimTime.SECOND;
 
+    /** Why a client avoids a node. */
+    private enum State {
+        /** Its machine refused a connection. Trying again risks nothing, since a refused request never runs. */
+        REFUSING,
+        /** It left a write unanswered, and no read has tested it yet. */
+        MISSED_WRITE,
+        /** The first read since that write is testing it. */
+        TESTING,
+        /** It answered that read, so only writes fail, as at a coordinator that is cut off from its quorum. */
+        READ_ONLY,
+        /** It left a read unanswered, so any answer shows that it is back. */
+        SILENT
+    }
+
     private static final class Suspicion {
+        State state = State.MISSED_WRITE;
         long nextReadNanos;
         long nextWriteNanos;
         long backoffNanos = BEFORE_FIRST_WRITE_NANOS;
-        boolean testedByRead;
-        boolean missedRead;
-
-        /** Whether only writes fail, as at a coordinator that is cut off from its quorum. */
-        boolean servesReads;
     }
 
-    private final ClientContext context;
-    private final ReadPolicy policy;
+    private final LocalClock clock;
     private final Map<NodeId, Suspicion> suspected = new LinkedHashMap<>();
 
-    NodeHealth(ClientContext context, ReadPolicy policy) {
-        this.context = context;
-        this.policy = policy;
+    NodeHealth(LocalClock clock) {
+        this.clock = clock;
     }
 
     boolean suspectsNone() {
         return suspected.isEmpty();
     }
 
-    /** A driver learns of a crash when the end of the connection has reached it. One with a list tries that for each request. */
-    boolean isConnected(NodeId node) {
-        Interval closed = ReadPolicies.isLikeNearest(policy) ? context.closed().apply(node) : null;
-        long nowNanos = context.clock().nowNanos();
-        return closed == null
-                || nowNanos - closed.fromNanos()
-                        < context.reach().distance(node).roundTripNanos() / 2
-                || nowNanos - closed.toNanos() >= (policy.byDistance() ? RECONNECT_NANOS : 0);
+    void refused(NodeId node) {
+        Suspicion one = new Suspicion();
+        one.state = State.REFUSING;
+        one.nextReadNanos = after(RECONNECT_NANOS);
+        one.nextWriteNanos = one.nextReadNanos;
+        suspected.put(node, one);
+    }
+
+    private boolean isConnected(NodeId node) {
+        Suspicion one = suspected.get(node);
+        return one == null || one.state != State.REFUSING;
     }
 
     boolean isHealthy(NodeId node, boolean forRead) {
         Suspicion one = suspected.get(node);
-        return (one == null || (forRead && one.servesReads)) && isConnected(node);
+        return one == null || (forRead && one.state == State.READ_ONLY);
     }
 
     /** The healthy ones of these nodes, or else the connected ones, or else all. */
@@ -76,11 +86,10 @@ final class NodeHealth {
     /** If no healthy node is left, none is worse than another, so the client starts again with all. */
     void suspect(List<NodeId> silent, List<NodeId> all, boolean byRead) {
         for (NodeId node : silent) {
-            if (isConnected(node)) {
-                Suspicion one = suspected.computeIfAbsent(node, unused -> new Suspicion());
-                one.nextWriteNanos = after(one.backoffNanos);
-                one.servesReads &= !byRead;
-                one.missedRead |= byRead;
+            Suspicion one = suspected.computeIfAbsent(node, unused -> new Suspicion());
+            one.nextWriteNanos = after(one.backoffNanos);
+            if (byRead || one.state == State.REFUSING) {
+                one.state = State.SILENT;
             }
         }
         if (all.stream().noneMatch(node -> isHealthy(node, byRead))) {
@@ -91,8 +100,8 @@ final class NodeHealth {
     /** A node that answers the very first read after a failed write was never silent, so its writes stay suspect. */
     void answered(NodeId node) {
         Suspicion one = suspected.get(node);
-        if (one != null && one.testedByRead && !one.missedRead) {
-            one.servesReads = true;
+        if (one != null && (one.state == State.TESTING || one.state == State.READ_ONLY)) {
+            one.state = State.READ_ONLY;
         } else if (one != null) {
             trust(node);
         }
@@ -106,14 +115,16 @@ final class NodeHealth {
     boolean takeTest(NodeId node, boolean byRead) {
         Suspicion one = suspected.get(node);
         if (one == null
-                || !isConnected(node)
                 || isHealthy(node, byRead)
-                || context.clock().nowNanos() < (byRead ? one.nextReadNanos : one.nextWriteNanos)) {
+                || clock.nowNanos() < (byRead ? one.nextReadNanos : one.nextWriteNanos)) {
             return false;
         }
         if (byRead) {
-            one.missedRead |= one.testedByRead;
-            one.testedByRead = true;
+            one.state = switch (one.state) {
+                case MISSED_WRITE -> State.TESTING;
+                case TESTING -> State.SILENT;
+                default -> one.state;
+            };
             one.nextReadNanos = after(BETWEEN_READS_NANOS);
         } else {
             one.backoffNanos = Math.min(2 * one.backoffNanos, BETWEEN_WRITES_AT_MOST_NANOS);
@@ -123,6 +134,6 @@ final class NodeHealth {
     }
 
     private long after(long nanos) {
-        return SimTime.plus(context.clock().nowNanos(), nanos);
+        return SimTime.plus(clock.nowNanos(), nanos);
     }
 }

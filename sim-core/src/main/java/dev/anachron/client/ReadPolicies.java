@@ -3,7 +3,6 @@ package dev.anachron.client;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
-
 import java.util.List;
 
 /** The catalogue of policies. */
@@ -20,6 +19,13 @@ public final class ReadPolicies {
             "Like `nearest`, but draws a node of the nearest region each time.",
             true,
             true);
+    /** Leaves the primary to the writers. */
+    public static final ReadPolicy REPLICAS = new DriverPolicy(
+            "replicas",
+            "Like `spread`, but leaves out the leader that it knows, or else the first node.",
+            true,
+            true);
+
     /** The default of a client that lists its nodes. */
     public static final ReadPolicy IN_ORDER = new DriverPolicy(
             "in-order",
@@ -36,12 +42,12 @@ public final class ReadPolicies {
     /** Asks the leader for a minute after a write, otherwise another node each time. */
     public static final ReadPolicy STICKY_AFTER_WRITE = new StickyAfterWrite(SimTime.seconds(60));
 
-    public static final List<ReadPolicy> ALL =
-            List.of(LEADER, ROAMING, STICKY, STICKY_AFTER_WRITE, NEAREST, SPREAD, IN_ORDER);
+    public static final List<ReadPolicy> ALL = List.of(
+            LEADER, ROAMING, STICKY, STICKY_AFTER_WRITE, NEAREST, SPREAD, REPLICAS, IN_ORDER);
 
     private ReadPolicies() {}
 
-    /** Whether a policy is {@link #NEAREST} or one of its two variations. */
+    /** Whether a policy is {@link #NEAREST} or one of its variations. */
     public static boolean isLikeNearest(ReadPolicy policy) {
         return policy instanceof DriverPolicy;
     }

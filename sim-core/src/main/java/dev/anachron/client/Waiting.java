@@ -34,7 +34,7 @@ final class Waiting {
     long behind;
 
     /** The replicas that gave these answers. */
-    List<NodeId> lagging = List.of();
+    List<NodeId> excused = List.of();
 
     /** Whether the script named the first node to ask. */
     boolean directed;
@@ -73,9 +73,10 @@ final class Waiting {
         return node.equals(asked) || tried.contains(node);
     }
 
-    void isBehind(NodeId node) {
-        if (!lagging.contains(node)) {
-            lagging = Stream.concat(lagging.stream(), Stream.of(node)).toList();
+    /** A node that is behind, or that refused the connection, was not silent. */
+    void excuse(NodeId node) {
+        if (!excused.contains(node)) {
+            excused = Stream.concat(excused.stream(), Stream.of(node)).toList();
         }
     }
 
@@ -85,7 +86,7 @@ final class Waiting {
         return all
                 .subList(0, served == null ? all.size() : Math.max(0, all.indexOf(served)))
                 .stream()
-                .filter(node -> !lagging.contains(node))
+                .filter(node -> !excused.contains(node))
                 .toList();
     }
 

@@ -68,7 +68,7 @@ final class Kernel implements ProcessContext.Supervisor {
         this.transport = new Transport(setup.network(), random, loop, recorder, processes);
         ProcessContext shared = new ProcessContext(loop, recorder, random, transport, this);
         this.nodes = new Nodes(setup, processes, shared);
-        this.clients = new Clients(setup, processes, shared, history);
+        this.clients = new Clients(setup, processes, shared, history, seed);
         this.faults = new FaultSchedule(setup, shared, processes, nodes, transport);
     }
 

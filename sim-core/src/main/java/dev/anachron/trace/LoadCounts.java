@@ -5,7 +5,6 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -63,5 +62,11 @@ public record LoadCounts(
     /** The client of this name, or the one that has this connection. */
     public Client client(NodeId id) {
         return clients.getOrDefault(id.owner(), Client.UNKNOWN);
+    }
+
+    /** Whether a request is in the measuring window. A script's step counts even during the first election, since it may be the only one. */
+    public boolean measures(NodeId id, long atNanos) {
+        return measuring.window().contains(atNanos)
+                || (client(id).workload.nanos() == 0 && measuring.givenWindow().contains(atNanos));
     }
 }

@@ -25,7 +25,10 @@ class CataloguesTest {
     @Test
     void everyMeasureIsInTheCatalogue() throws Exception {
         assertThat(Measures.with(
-                                Measures.ALL,
+                                Stream.concat(
+                                                Measures.ALL.stream(),
+                                                Measures.BESIDE_AVAILABILITY.stream())
+                                        .toList(),
                                 Stream.of(BehindFor.NAME, "ok-fraction", "throughput@c"))
                         .stream()
                         .map(Object::getClass)

@@ -28,6 +28,7 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.protocol.Protocols;
 import dev.anachron.report.NoStorms;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Expectation;
@@ -118,7 +119,14 @@ public final class SetupReader {
                     .forEach((name, version) ->
                             checkOperations(name, cluster.as(version), top, parties, moments));
         }
-        Measuring measuring = MeasureReader.read(top, parties, duration);
+        Measuring measuring = MeasureReader.read(
+                top,
+                parties,
+                duration,
+                cluster != null
+                        && Protocols.ALL.stream()
+                                .anyMatch(one ->
+                                        one.getClass() == cluster.protocol().getClass()));
         return cluster == null
                 ? null
                 : new Setup(

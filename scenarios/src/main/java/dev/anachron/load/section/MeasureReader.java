@@ -11,7 +11,6 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.text.Place;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +25,7 @@ public final class MeasureReader {
     public static final List<Key> DECLARED = List.of(
             new Key(
                     "from",
-                    "The start of the measuring window, for example after a warm-up. Default: 0."),
+                    "The start of the measuring window, for example after a warm-up. Default: after an ordinary first election of a built-in protocol, or else 0."),
             new Key("until", "The end of that window. Default: the end of the run."),
             new Key(
                     "deadline",
@@ -35,7 +34,7 @@ public final class MeasureReader {
 
     private MeasureReader() {}
 
-    public static Measuring read(Fields top, Parties parties, long durationNanos) {
+    public static Measuring read(Fields top, Parties parties, long durationNanos, boolean builtIn) {
         Fields fields = top.section(KEY, Key.names(DECLARED));
         Interval window = new Interval(
                 fields.read("from", Quantities::duration, 0L),
@@ -73,7 +72,11 @@ public final class MeasureReader {
                     .forEach(entry -> check(entry.key(), entry.place(), known, top.problems()));
         }
         return new Measuring(
-                window, fields.read("deadline", Quantities::positiveDuration, 0L), groups, about);
+                window,
+                fields.read("deadline", Quantities::positiveDuration, 0L),
+                groups,
+                about,
+                builtIn && fields.find("from") == null);
     }
 
     private static void check(String measure, Place place, List<String> known, Problems problems) {

@@ -11,7 +11,6 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Spelling;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +32,16 @@ public final class Omissions {
     private Omissions() {}
 
     /** What the scenario uses although its system's profile leaves it out, in sentences. */
-    public static List<String> of(Mapping written, Setup setup, List<Expectation> expectations) {
+    public static List<String> of(
+            Mapping written, List<String> departures, Setup setup, List<Expectation> expectations) {
         SystemProfile profile = SystemInPlace.profile(written, new Problems());
         if (profile == null) {
             return List.of();
         }
         Set<List<String>> used = new HashSet<>(SystemInPlace.levels(written, profile));
+        if (!reads(setup)) {
+            used.removeIf(level -> level.get(0).equals("reads"));
+        }
         setup.commands()
                 .forEach(kind -> used.add(List.of("commands", COMMANDS.getOrDefault(kind, ""))));
         setup.faults().stream()
@@ -60,9 +63,19 @@ public final class Omissions {
         return Stream.of("departures", "left-out")
                 .flatMap(part -> Fields.items(profile.tree().value(part)).stream())
                 .map(line -> Tree.mappingOf(line, line.place()))
+                .filter(line -> line.find("when") == null
+                        || departures.contains(Tree.textOf(line.value(SystemProfile.IS))))
                 .filter(line -> fits(Tree.entriesOf(line.value("matters-for")), used))
                 .map(line -> Tree.textOf(line.value(SystemProfile.IS)).replace('`', '\''))
                 .toList();
+    }
+
+    private static boolean reads(Setup setup) {
+        return setup.script().stream().anyMatch(step -> step.command().readsOnly())
+                || setup.clients().stream()
+                        .filter(one -> one.workload() != null)
+                        .map(Setup.ClientPlan::workloadSettings)
+                        .anyMatch(one -> !one.has("reads") || one.share("reads") > 0);
     }
 
     private static boolean fits(List<Entry> conditions, Set<List<String>> used) {

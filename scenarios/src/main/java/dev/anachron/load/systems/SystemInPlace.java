@@ -67,7 +67,8 @@ public final class SystemInPlace {
         if (isolation.chosenIn(cluster)) {
             return tree.with(entry(tree, CLUSTER, isolation.cluster(cluster.without(KEY))));
         }
-        Mapping changed = tree.with(entry(tree, CLUSTER, system.cluster(cluster)));
+        Mapping changed = tree.with(
+                entry(tree, CLUSTER, system.cluster(system.withOwnFirstLeader(cluster, tree))));
         changed = eachOf(changed, "clients", system::client);
         changed = system.script(changed);
 
@@ -96,6 +97,24 @@ public final class SystemInPlace {
     }
 
     // The cluster
+
+    /** A scenario that lets a node time out early chooses the first leader itself. */
+    private Mapping withOwnFirstLeader(Mapping cluster, Mapping scenario) {
+        String key = "preferred-starts";
+        boolean chooses = Fields.items(scenario.value("faults")).stream()
+                .limit(1)
+                .anyMatch(fault -> Tree.keysOf(fault).contains("timeout"));
+        Mapping settings = Tree.mappingOf(cluster.value(SETTINGS), place);
+        return chooses
+                        && settings.find(key) == null
+                        && profile.part(SETTINGS).find(key) != null
+                        && profile.part(SETTINGS).find("preferred") == null
+                ? cluster.with(entry(
+                        cluster,
+                        SETTINGS,
+                        settings.with(entry(settings, key, new Scalar(place, "false")))))
+                : cluster;
+    }
 
     private void refuseProtocol(Mapping given) {
         Entry protocol = given.find("protocol");

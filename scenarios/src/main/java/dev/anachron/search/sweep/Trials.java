@@ -2,6 +2,7 @@ package dev.anachron.search.sweep;
 
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Waits;
@@ -21,6 +22,7 @@ import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Caveat;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Limits;
+import dev.anachron.report.LoadNotices;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
@@ -43,7 +45,6 @@ import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.sweep.RunMarks;
 import dev.anachron.trace.InsightEvents;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -269,6 +270,16 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         judged.measures().forEach(measured -> results.put(measured.measure(), measured.result()));
         asked.forEach(one ->
                 results.computeIfAbsent(one.name(), name -> one.measurement(judged.dossier())));
+        boolean ofAvailability = LoadNotices.asksAboutAvailability(judged)
+                || asked.stream()
+                        .map(Measure::name)
+                        .anyMatch(LoadNotices.OF_AVAILABILITY::contains);
+        List<Caveat> caveats = new ArrayList<>(Caveat.of(judged));
+        if (ofAvailability) {
+            Measures.BESIDE_AVAILABILITY.forEach(
+                    one -> results.put(one.name(), one.measurement(judged.dossier())));
+            LoadNotices.timeOuts(judged).ifPresent(text -> caveats.add(new Caveat(text, false)));
+        }
         SortedMap<String, Double> measures = new TreeMap<>();
         results.forEach((name, result) -> measures.put(name, result.value()));
         measures.values().removeIf(value -> value.isNaN());
@@ -298,7 +309,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         .map(Judged.Finding::checker)
                         .toList(),
                 latencies,
-                Caveat.of(judged),
+                caveats,
                 RunMarks.of(results, judged.dossier()));
     }
 

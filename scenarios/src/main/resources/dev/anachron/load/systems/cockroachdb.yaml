@@ -12,6 +12,8 @@ settings:
   group-commit: { is: true, source: "Pebble, its storage engine, options.go, WALMinSyncInterval: operations that arrive between two syncs of the log share one" }
   parallel-flush: { is: true, source: "cockroachdb/cockroach, pull request 19229: the leader syncs entries to disk in parallel with its followers" }
   failover-wait: { is: 3s..6s, source: "pkg/base/config.go: a lease lasts 6 s and is renewed every 3 s; another replica takes it only after it has expired" }
+  preferred-starts: { is: true, source: "ours: a running service has a leader" }
+  pre-vote: { is: true, source: "pkg/kv/kvserver/store.go, newRaftConfig: PreVote is true" }
 nodes-have:
   clocks: { is: { all: { uncertainty: 500ms } }, source: "cockroach start: --max-offset is 500 ms. Operational FAQs: a node stops itself if its clock differs from at least half of the others by 80 per cent of that" }
 levels:
@@ -29,7 +31,6 @@ isolation:
 transactions:
   shards: { is: 1, source: "Architecture, Replication layer: each range is a Raft group; here all objects are in one range unless the scenario has several shards" }
 departures:
-  - { when: { protocol: raft }, unless: { pre-vote: true }, is: "PreVote is off here, and on in CockroachDB: set `pre-vote: true`." }
   - { when: { protocol: raft }, unless: { check-quorum: true }, is: "CheckQuorum is off here, and on in CockroachDB: set `check-quorum: true`." }
   - { when: { heartbeat: 200ms }, is: "`heartbeat` is 200 ms here, since it carries closed timestamps. CockroachDB's is 1 s." }
 left-out:

@@ -13,6 +13,7 @@ settings:
   pre-vote: { is: true, source: "hashicorp/consul, pull requests 21751 and 21758: pre-vote is on by default" }
   group-commit: { is: true, source: "hashicorp/raft, raft.go, leaderLoop: group commit gathers all ready commits" }
   read-after-contact: { is: true, source: "hashicorp/consul, pull request 4554, and rpc.go, canServeReadRequest: no stale read before the first contact with a leader" }
+  preferred-starts: { is: true, source: "ours: a running service has a leader" }
 levels:
   default:
     reads: leader

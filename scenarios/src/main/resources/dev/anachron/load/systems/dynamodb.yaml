@@ -7,6 +7,9 @@ settings:
   reads: { is: lease, source: "the same, section 3: only the leader serves strongly consistent reads, under a lease that it renews; a new leader waits until the old lease has expired" }
   tell-commit: { is: true, source: "Alex DeBrie, dynamodb-performance-testing: 99.5 % of reads right after a write saw it, and all of those after 100 ms (https://github.com/alexdebrie/dynamodb-performance-testing)" }
   late-commits: { is: 12%, source: "ours: more than that test suggests, so that a few hundred operations show a stale read" }
+  preferred-starts: { is: true, source: "ours: a running service has a leader" }
+  pre-vote: { is: true, source: "Elhemali and others, section 6.2: a follower first asks the other replicas whether they can reach the leader" }
+  election-timeout: { is: 2s..2500ms, source: "the same: a new leader waits a couple of seconds for the old lease. The exact range is ours" }
 levels:
   eventual:
     reads: eventual
@@ -19,7 +22,6 @@ default: { is: { reads: eventual }, source: "the same: eventually consistent is 
 pacelc: { is: PA/EL, source: "Wikipedia, PACELC theorem, in an earlier revision, for DynamoDB and Cosmos DB" }
 left-out:
   - { matters-for: { reads: [eventual], measures: [stale-share, stale-reads] }, is: "The share of stale reads follows from `late-commits`, which is set high so that short runs show some. An informal test of DynamoDB found 0.5 % right after a write." }
-  - "How long leases and elections take is not published: Raft's settings stand in for them."
   - { matters-for: { network: [regions] }, is: "All replicas have one leader here, like the zones of one region. Global tables, which take writes in each region, are left out." }
   - "Transactions, secondary indexes, request routers, throttling, splitting of partitions."
   - "Batches of writes: each has a flush of its own here, unless the scenario sets group-commit."

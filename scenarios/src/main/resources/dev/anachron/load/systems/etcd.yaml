@@ -12,6 +12,7 @@ settings:
   tell-commit: { is: true, source: "etcd-io/raft, raft.go, stepLeader: bcastAppend follows maybeCommit" }
   group-commit: { is: true, source: "Documentation, Performance: etcd batches multiple requests together and submits them to Raft (https://etcd.io/docs/v3.6/op-guide/performance/)" }
   parallel-flush: { is: true, source: "etcdserver/raft.go: the leader can write to its disk in parallel with replicating to the followers. Serializable reads do not go through Raft" }
+  preferred-starts: { is: true, source: "ours: a running service has a leader" }
 levels:
   linearizable:
     reads: strong

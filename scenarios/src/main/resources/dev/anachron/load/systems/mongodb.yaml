@@ -6,10 +6,13 @@ protocol:
 settings:
   reads: { is: log, source: "the same README: for a linearizable read, the primary writes a no-op and waits until a majority has it" }
   election-timeout: { is: 10s..11500ms, source: "Manual, Replica set configuration: settings.electionTimeoutMillis is 10000. The server adds up to 15 per cent at random (replElectionTimeoutOffsetLimitFraction)" }
-  heartbeat: { is: 100ms, source: "ours: secondaries wait at the primary's oplog and hear at once what is committed, not with the heartbeats every 2 s; here they hear it with the leader's next message" }
+  heartbeat: { is: 100ms, source: "ours: secondaries fetch the oplog continuously, whereas here only a heartbeat repeats a lost entry" }
   pre-vote: { is: true, source: "src/mongo/db/repl/README.md, Elections: a dry run comes before the term is raised" }
   check-quorum: { is: true, source: "Manual, Replica set elections: a primary that sees no majority steps down" }
   group-commit: { is: true, source: "WiredTiger, its storage engine, Commit-level durability: the flushes of threads that commit concurrently are grouped" }
+  preferred-starts: { is: true, source: "ours: a running service has a leader" }
+  step-down-after: { is: 10s, source: "Manual, Replica set configuration: electionTimeoutMillis. A cut-off primary of 7.0 or 8.3 stepped down after 10.1 to 10.4 s in eight trials" }
+  tell-commit: { is: true, source: "src/mongo/db/repl/README.md, Commit point propagation: secondaries learn of commits with the oplog" }
 levels:
   local:
     reads: leader
@@ -39,8 +42,10 @@ transactions:
 pacelc: { is: PA/EC, source: "Abadi, Consistency tradeoffs in modern distributed database system design, IEEE Computer, 2012" }
 departures:
   - { when: { protocol: raft }, matters-for: { reads: [local, available], writes: ["w:1"] }, is: "Reads see only committed writes here, as with `readConcern: majority`. MongoDB's default, `local`, also sees writes that may be rolled back. So a client can miss its own `w:1` write here, but not at a healthy MongoDB primary." }
-  - { when: { heartbeat: 100ms }, is: "`heartbeat` is 100 ms here, since it announces commits. MongoDB's `heartbeatIntervalMillis` is 2000." }
+  - { when: { heartbeat: 100ms }, is: "`heartbeat` is 100 ms here, since it repeats lost entries. MongoDB's `heartbeatIntervalMillis` is 2000." }
 left-out:
+  - { matters-for: { commands: [add, insert, remove, append, delete, cas, put-if-absent], writes: ["w:1"] }, is: "Only a plain write honours `w:1` here. Other changes wait for a majority, so they are slower and safer than in MongoDB, which can lose them." }
+  - "A frozen primary costs MongoDB's drivers longer than a crashed one, and a clean stop far less. Here all take one election time-out."
   - "The differences between the read concerns local, available and majority."
   - "Causally consistent sessions, journal settings. With isolation, the write concern is always majority."
   - "Reads and replication wait for a node's flush here. The real system was not compared."

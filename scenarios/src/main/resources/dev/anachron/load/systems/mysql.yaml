@@ -19,9 +19,9 @@ levels:
     reads: strong
     source: "Reference manual, 19 Replication: all writes take place on the source"
   replica:
-    reads: { level: eventual, routing: spread }
+    reads: { level: eventual, routing: replicas }
     source: "the same: reads may take place on replicas"
-driver: { is: { routing: spread }, source: "Connector/J, Source/replica replication: read-only work is balanced over the replicas. Ours: a pool of connections to all nodes of the client's region" }
+driver: { is: { routing: replicas }, source: "Connector/J, Source/replica replication: read-only work is balanced over the replicas" }
 default: { is: { reads: source }, source: "an application with one connection string" }
 isolation:
   read uncommitted: { is: { isolation: read-uncommitted }, source: "17.7.2.1 Transaction isolation levels: reads take no locks and may be dirty" }

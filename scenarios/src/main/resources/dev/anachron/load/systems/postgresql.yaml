@@ -26,9 +26,9 @@ levels:
     reads: strong
     source: "Documentation, 27.2.5: the primary answers"
   standby:
-    reads: { level: eventual, routing: spread }
+    reads: { level: eventual, routing: replicas }
     source: "Documentation, 27.4 Hot standby: queries on a standby see what it has replayed so far"
-driver: { is: { routing: spread }, source: "pgjdbc, Connection fail-over: with loadBalanceHosts, each connection takes a random host that is up. Ours: a pool of connections to all nodes of the client's region" }
+driver: { is: { routing: replicas }, source: "pgjdbc, Connection fail-over: with loadBalanceHosts, each connection takes a random host that is up. With targetServerType=secondary, it leaves out the primary" }
 default: { is: { reads: primary }, source: "an application with one connection string" }
 isolation:
   read uncommitted: { is: { isolation: read-committed }, source: "Documentation, 13.2 Transaction isolation: behaves like Read Committed (https://www.postgresql.org/docs/16/transaction-iso.html)" }
@@ -49,7 +49,7 @@ measured:
     - ["at repeatable read", "28 % (26 to 30)", "21 % (19 to 24)", "a factor of 1.4"]
     - ["at serializable", "34 % (33 to 35)", "23 % (21 to 26)", "a factor of 1.5"]
 departures:
-  - { when: { replication: semi-sync }, is: "A commit waits for a standby here, as with `synchronous_standby_names = 'ANY 1 (*)'`. PostgreSQL replicates asynchronously by default; for that, set `synchronous_commit: local`." }
+  - { when: { replication: semi-sync }, matters-for: { failures: [crash, loss, delay] }, is: "A commit waits for a standby here, as with `synchronous_standby_names = 'ANY 1 (*)'`. PostgreSQL replicates asynchronously by default; for that, set `synchronous_commit: local`." }
   - { when: { protocol: primary-backup }, is: "Standbys reconnect to a restarted primary at once here. In PostgreSQL they wait for `wal_retrieve_retry_interval`, 5 s, which also delays synchronous commits." }
 left-out:
   - "At serializable, the server tracks reads by index page or by table, so it also aborts transactions that use different rows, such as inserts into disjoint ranges. Here reads are tracked exactly."

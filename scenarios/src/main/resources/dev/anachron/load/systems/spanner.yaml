@@ -9,6 +9,8 @@ settings:
   clock-drift-bound: { is: 200ppm, source: "the same, section 3: a worst-case drift of 200 us a second is applied" }
   max-staleness: { is: 15s, source: "Documentation, Reads: 15 s is a reasonable staleness for good performance (https://cloud.google.com/spanner/docs/reads)" }
   commit-wait: { is: true, source: "Corbett and others, section 4.1.2: the leader waits until the commit timestamp is past by every clock before anybody sees what was written. Section 4.2.1: the expected wait is at least twice the average uncertainty" }
+  preferred-starts: { is: true, source: "ours: a running service has a leader" }
+  pre-vote: { is: true, source: "Corbett and others, section 5.2: the loss of a zone without leaders has no effect. Pre-votes keep a returning replica from deposing the leader" }
 nodes-have:
   clocks: { is: { all: { uncertainty: 7ms } }, source: "Corbett and others, section 3: the uncertainty is a sawtooth from 1 to 7 ms" }
 levels:

@@ -5,7 +5,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 
 /**
- * The share of time in which clients were served, or would have been: the mean of the
+ * The share of time in which clients were served: the mean of the
  * {@link AvailableShare} over the measuring window.
  *
  * <p>It is a share of time, not of operations. A client that waits sends fewer operations, so a
@@ -15,8 +15,8 @@ public final class Availability extends AbstractMeasure {
     public Availability() {
         super(
                 "availability",
-                "The share of the clients' active time, between 0 and 1, in which an operation was answered, or would"
-                        + " have been if the client had asked. Waits beyond the deadline count against it, and so does time without a running node.");
+                "The share of the clients' active time, between 0 and 1, without an outage."
+                        + " Waits beyond the deadline count against it, and so does time without a running node.");
     }
 
     @Override

@@ -4,8 +4,6 @@ import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
-import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,20 +15,26 @@ public final class AvailableShare {
     /** The times with an active client, in order. */
     private final List<Stretch> stretches = new ArrayList<>();
 
-    private record Stretch(Interval time, double available) {}
+    /** Steps of scripts count alike, however many are simultaneous. */
+    private record Stretch(Interval time, double available, int weight) {}
 
     private record Change(long atNanos, int counted, int waiting) {}
 
     /** The share among some clients. */
     public AvailableShare(Dossier run, Predicate<NodeId> clients) {
         Outages outages = Outages.of(run);
-        List<Interval> active = outages.active();
+        boolean scripted = run.byClient().keySet().stream()
+                .allMatch(one -> run.load().client(one).workload().nanos() == 0);
         List<Change> changes = new ArrayList<>();
-        add(active, 0, 0, changes);
+
         run.byClient().forEach((client, operations) -> {
             if (clients.test(client)) {
+                // A single step must not improve the numbers of workloads.
+                boolean idle = !scripted
+                        && operations.size() == 1
+                        && run.load().client(client).workload().nanos() == 0;
                 List<Interval> counted =
-                        askingTimes(run.load().client(client).workload(), operations);
+                        new ArrayList<>(idle ? List.of() : outages.observed(client));
                 counted.addAll(outages.unavailable(client));
                 add(counted, 1, 0, changes);
                 add(outages.unavailable(client), 0, 1, changes);
@@ -40,8 +44,9 @@ public final class AvailableShare {
         Change now = new Change(0, 0, 0);
         for (Change next : changes) {
             Interval time = new Interval(now.atNanos, next.atNanos);
-            if (time.nanos() > 0 && (now.counted > 0 || time.overlaps(active))) {
-                stretches.add(new Stretch(time, 1 - now.waiting / Math.max(1.0, now.counted)));
+            if (time.nanos() > 0 && now.counted > 0) {
+                stretches.add(new Stretch(
+                        time, 1 - now.waiting / (double) now.counted, scripted ? now.counted : 1));
             }
             now = new Change(next.atNanos, now.counted + next.counted, now.waiting + next.waiting);
         }
@@ -52,19 +57,6 @@ public final class AvailableShare {
             changes.add(new Change(time.fromNanos(), counted, waiting));
             changes.add(new Change(time.toNanos(), -counted, -waiting));
         }
-    }
-
-    /** A long pause in a script does not show that the store would have answered, so it offsets no other client's outage. */
-    private static List<Interval> askingTimes(Interval workload, List<Operation> operations) {
-        List<Interval> times = new ArrayList<>(List.of(workload));
-        for (int i = 1; i < operations.size() && workload.nanos() == 0; i++) {
-            Operation before = operations.get(i - 1);
-            Operation next = operations.get(i);
-            if (next.ok() && next.invokedNanos() - before.returnedNanos() <= Outages.PAUSE_NANOS) {
-                times.add(new Interval(before.invokedNanos(), next.returnedNanos()));
-            }
-        }
-        return times;
     }
 
     /** The share between two moments that no outage took, from 0 to 1. */
@@ -80,7 +72,8 @@ public final class AvailableShare {
         for (int i = BinarySearch.firstIndex(stretches, one -> one.time.toNanos() > fromNanos);
                 i < stretches.size() && stretches.get(i).time.fromNanos() < toNanos;
                 i++) {
-            double nanos = (double) stretches.get(i).time.overlapNanos(fromNanos, toNanos);
+            double nanos = (double) stretches.get(i).weight
+                    * stretches.get(i).time.overlapNanos(fromNanos, toNanos);
             activeNanos += nanos;
             servedNanos += stretches.get(i).available * nanos;
         }

@@ -5,7 +5,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,6 +40,15 @@ final class ClientOutages {
         this.deadlineNanos = Deadline.nanos(client, part);
         this.requests =
                 operations.stream().filter(one -> one.ok() || isMissed(one)).toList();
+        if (workload.nanos() == 0) {
+            findInScript();
+        } else {
+            findInWorkload();
+        }
+        outages.removeIf(outage -> outage.nanos() <= 0);
+    }
+
+    private void findInWorkload() {
         long answerNanos = SimTime.NEVER;
         for (int i = requests.size() - 1; i >= 0; i--) {
             Operation one = requests.get(i);
@@ -56,7 +64,39 @@ final class ClientOutages {
                                 : one.invokedNanos());
             }
         }
-        outages.removeIf(outage -> outage.nanos() <= 0);
+    }
+
+    /** An outage ends where the script stops looking, since a long pause shows nothing (Hauer et al., Meaningful Availability, NSDI 2020). */
+    private void findInScript() {
+        long untilNanos = part.endNanos();
+        for (int i = requests.size() - 1; i >= 0; i--) {
+            Operation one = requests.get(i);
+            long seenNanos = stepTime(i).toNanos();
+            untilNanos = one.ok()
+                    ? one.returnedNanos()
+                    : seenNanos < callNanos(i + 1) ? seenNanos : untilNanos;
+            if (isMissed(one)) {
+                outages.add(new Interval(one.invokedNanos(), untilNanos));
+            }
+        }
+        outages.stream().filter(outage -> outage.toNanos() == part.endNanos()).forEach(open::add);
+    }
+
+    /** A step represents a second or its own duration, but no time after the next step began. */
+    private Interval stepTime(int step) {
+        Operation one = requests.get(step);
+        return new Interval(
+                one.invokedNanos(),
+                Math.min(
+                        callNanos(step + 1),
+                        Math.max(one.returnedNanos(), one.invokedNanos() + Outages.PAUSE_NANOS)));
+    }
+
+    /** The times about which the client's requests say something. */
+    List<Interval> observed() {
+        return workload.nanos() > 0
+                ? List.of(workload)
+                : IntStream.range(0, requests.size()).mapToObj(this::stepTime).toList();
     }
 
     private boolean isDown(long nanos) {
@@ -78,15 +118,14 @@ final class ClientOutages {
         return request < requests.size() ? requests.get(request).invokedNanos() : part.endNanos();
     }
 
-    /** A workload stops waiting at its end. A script has none, so it waits on if the store stays silent. */
+    /** A workload stops waiting at its end.  */
     private void unanswered(long fromNanos) {
         long stopNanos =
                 Math.max(workload.toNanos(), timeOf(requests.size() - 1).toNanos());
         boolean silent = stopNanos - fromNanos >= deadlineNanos
                 && part.answer(LAST_ANSWER_NANOS) <= stopNanos
                 && !isDown(stopNanos);
-        Interval outage = new Interval(
-                fromNanos, silent && workload.nanos() == 0 ? part.endNanos() : stopNanos);
+        Interval outage = new Interval(fromNanos, stopNanos);
         outages.add(outage);
         if (silent) {
             open.add(outage);
@@ -98,6 +137,14 @@ final class ClientOutages {
      * between two counts like the nearer one.
      */
     List<Interval> unavailable() {
+        if (workload.nanos() == 0) {
+            long runningNanos = part.load().measuring().window().fromNanos();
+            return IntStream.range(0, requests.size())
+                    .filter(i -> isMissed(requests.get(i))
+                            && requests.get(i).returnedNanos() > runningNanos)
+                    .mapToObj(this::stepTime)
+                    .toList();
+        }
         if (outages.isEmpty() || requests.stream().noneMatch(Operation::ok) || !asksRarely()) {
             return outages;
         }

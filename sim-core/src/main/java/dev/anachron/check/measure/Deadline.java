@@ -4,13 +4,14 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Statement;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 
 /** The one time that decides whether a request of a client counts against availability. */
-public final class Deadline {
+public final class Deadline extends AbstractMeasure {
     /** Leaves room for one retry after the default 100 ms. */
-    private static final long LEAST_NANOS = SimTime.millis(150);
+    public static final long LEAST_NANOS = SimTime.millis(150);
 
     /** A client with the default time-out gives up after this long. */
     private static final long MOST_NANOS = SimTime.SECOND;
@@ -18,7 +19,24 @@ public final class Deadline {
     /** A distant store is slow, but not unavailable. */
     private static final int ROUND_TRIPS = 6;
 
-    private Deadline() {}
+    public Deadline() {
+        super(
+                "deadline",
+                "The longest deadline of a client: a request that waits this long counts as an outage.");
+    }
+
+    @Override
+    public String unit() {
+        return "ms";
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        return run.byClient().keySet().stream()
+                .mapToDouble(one -> SimTime.toMillis(nanos(one, run)))
+                .max()
+                .orElse(Double.NaN);
+    }
 
     public static long nanos(NodeId client, Dossier run) {
         long given = run.load().measuring().deadlineNanos();

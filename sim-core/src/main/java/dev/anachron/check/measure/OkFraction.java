@@ -6,7 +6,6 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
-
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -42,7 +41,8 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
     @Override
     public double measure(Dossier run) {
         return counted(run).stream()
-                .filter(one -> !RequestAccount.isPending(one, run))
+                .filter(one -> !RequestAccount.isPending(one, run)
+                        && run.load().measures(one.client(), Math.max(0, one.invokedNanos())))
                 .collect(Collectors.groupingBy(
                         one -> ofWorstKind ? one.command().function() : "",
                         TreeMap::new,
@@ -67,6 +67,11 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
 
     @Override
     public boolean countsFailures() {
+        return true;
+    }
+
+    @Override
+    public boolean followsWindow() {
         return true;
     }
 }

@@ -6,7 +6,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,7 +24,7 @@ public final class Outages {
     /** Sentences mention a wait from this length on. */
     static final long NOTABLE_NANOS = SimTime.millis(500);
 
-    /** A client that asks again this soon has kept asking. */
+    /** The time that a quick step of a script represents. */
     static final long PAUSE_NANOS = SimTime.SECOND;
 
     private static final Dossier.Retained<Outages> QUESTION =
@@ -33,6 +32,7 @@ public final class Outages {
 
     private final Map<NodeId, List<Interval>> byClient = new LinkedHashMap<>();
     private final Map<NodeId, List<Interval>> unavailable = new LinkedHashMap<>();
+    private final Map<NodeId, List<Interval>> observed = new LinkedHashMap<>();
     private final List<Interval> open = new ArrayList<>();
     private final List<Interval> active;
 
@@ -63,9 +63,9 @@ public final class Outages {
         return open;
     }
 
-    /** The times of the workloads, or else that of the script, as a union. */
-    List<Interval> active() {
-        return active;
+    /** The times about which a client's requests say something. They may overlap. */
+    List<Interval> observed(NodeId client) {
+        return observed.getOrDefault(client, List.of());
     }
 
     private void add(Map<NodeId, List<Operation>> asked, Dossier part) {
@@ -82,6 +82,7 @@ public final class Outages {
             unavailable
                     .computeIfAbsent(client, unused -> new ArrayList<>())
                     .addAll(union(down, found.unavailable()));
+            observed.computeIfAbsent(client, unused -> new ArrayList<>()).addAll(found.observed());
             open.addAll(found.open);
         });
     }

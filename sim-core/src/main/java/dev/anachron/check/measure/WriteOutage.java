@@ -72,7 +72,9 @@ public record WriteOutage(NodeId client, Interval time, boolean atLeast) {
         }
         return times.stream()
                 .map(time -> new WriteOutage(
-                        client, time, acknowledged.tailSet(time.toNanos()).isEmpty()));
+                        client,
+                        time.within(part.load().measuring().window()),
+                        acknowledged.tailSet(time.toNanos()).isEmpty()));
     }
 
     /** A store without any running node is not read-only. */

@@ -11,7 +11,6 @@ import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.trace.LoadCounts;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +133,7 @@ public record RequestAccount(
             if (!clients.test(one.client())
                     || !commands.test(one.command())
                     || one.process() == Operation.BEFORE_ALL
-                    || !load.measuring().window().contains(Math.max(0, one.invokedNanos()))) {
+                    || !load.measures(one.client(), Math.max(0, one.invokedNanos()))) {
                 continue;
             }
             if (isPending(one, run)) {
@@ -294,21 +293,5 @@ public record RequestAccount(
 
     public boolean omissionHidesTail() {
         return measured() && due.p99().nanos() > 2 * sent.p99().nanos();
-    }
-
-    /** Tests whether an operation was sent before the first of several answers, while the cluster was starting. */
-    public Predicate<Operation> startUp() {
-        long firstNanos = answered.size() < FEWEST
-                ? 0
-                : answered.stream().mapToLong(Operation::returnedNanos).min().orElse(0);
-        return operation -> operation.invokedNanos() < firstNanos;
-    }
-
-    /** Whether only operations of the {@link #startUp} waited this long. */
-    public boolean isOfStartUp(Sample sample) {
-        return (sample.over()
-                        ? Stream.concat(unanswered().stream(), refused.stream())
-                        : answered.stream().filter(one -> one.latencyNanos() >= sample.nanos()))
-                .allMatch(startUp());
     }
 }

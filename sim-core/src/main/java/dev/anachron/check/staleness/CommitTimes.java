@@ -14,6 +14,7 @@ import dev.anachron.check.order.WriteOrder;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Store;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
@@ -152,8 +153,8 @@ public final class CommitTimes {
                 first = before(first, entry);
                 before = null;
             }
-            if (before == null) {
-                first.put(entry, noted);
+            if (before == null || (!another && noted.atNanos() < before.atNanos())) {
+                first.put(entry, committing(noted, part));
             }
         }
         eras.add(new Era(fromNanos, logged(part, first, cuts)));
@@ -335,5 +336,25 @@ public final class CommitTimes {
             }
         }
         return missed;
+    }
+
+    /** A standby may replay an entry before its primary commits it. That counts only from when the primary no longer leads. */
+    private static Noted committing(Noted apply, Dossier part) {
+        RoleSpan own = part.timeline().role(apply.node(), apply.atNanos());
+        if (own == null
+                || own.leads()
+                || own.epoch() != ((Fact.Apply) apply.fact()).entry().epoch()) {
+            return apply;
+        }
+        long untilNanos = part.timeline().leaderships().stream()
+                .filter(led -> led.epoch() >= own.epoch() && led.toNanos() > apply.atNanos())
+                .limit(2)
+                .mapToLong(led -> led.epoch() == own.epoch() && led.contains(apply.atNanos())
+                        ? led.toNanos()
+                        : led.fromNanos())
+                .min()
+                .orElse(0);
+        return new Noted(
+                Math.max(apply.atNanos(), untilNanos), apply.node(), apply.fact(), apply.cause());
     }
 }

@@ -11,7 +11,6 @@ import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +40,9 @@ public final class Staleness {
 
     /** The words after a count that ignores the measuring window; empty without a window. */
     public static String inWholeRun(Dossier run) {
-        return run.load().measuring().hasWindow() ? " in the whole run" : "";
+        return run.load().measuring().givenWindow().equals(Measuring.WHOLE_RUN.window())
+                ? ""
+                : " in the whole run";
     }
 
     /** Those that began in the measuring window, of the client, group or region of this name; of all if it is empty. */
@@ -52,8 +53,9 @@ public final class Staleness {
         }
         Predicate<NodeId> clients = measuring.clients(name);
         return of(run).stream()
-                .filter(one -> measuring.window().contains(one.read().invokedNanos())
-                        && clients.test(one.read().client()))
+                .filter(one ->
+                        run.load().measures(one.read().client(), one.read().invokedNanos())
+                                && clients.test(one.read().client()))
                 .toList();
     }
 

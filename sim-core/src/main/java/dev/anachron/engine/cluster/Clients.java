@@ -5,6 +5,7 @@ import dev.anachron.client.Client;
 import dev.anachron.client.ClientContext;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.SessionClient;
+import dev.anachron.client.Turns;
 import dev.anachron.engine.process.ProcessContext;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.process.SimProcess;
@@ -19,7 +20,6 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.workload.Recipe;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,19 @@ public final class Clients {
     private final Processes processes;
     private final ProcessContext shared;
     private final HistoryRecorder history;
+    private final Turns turns;
     private final Values values = new Values();
 
     /** How clients use each shard, by its name. */
     private final Map<String, Service> services = new LinkedHashMap<>();
 
     public Clients(
-            Setup setup, Processes processes, ProcessContext shared, HistoryRecorder history) {
+            Setup setup,
+            Processes processes,
+            ProcessContext shared,
+            HistoryRecorder history,
+            long seed) {
+        this.turns = new Turns(seed);
         this.setup = setup;
         this.processes = processes;
         this.shared = shared;
@@ -91,7 +97,7 @@ public final class Clients {
                 links.reach(plan),
                 shard -> Objects.requireNonNull(services.get(shard.name())),
                 processes::has,
-                node -> processes.get(node).life.closed);
+                turns);
         process.life.start(
                 workload instanceof Recipe recipe
                         ? new SessionClient(settings, recipe, context)

@@ -1,6 +1,5 @@
 package dev.anachron.engine.process;
 
-import dev.anachron.base.Interval;
 import dev.anachron.engine.recording.Party;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.spi.Node;
@@ -20,8 +19,8 @@ public final class LifeCycle {
     /** The faults that will pause it in the middle of its next handler. */
     public ActiveFaults pausesWithin = ActiveFaults.NONE;
 
-    /** From the last crash that closed its connections until its restart. A machine without power closes none. */
-    public @Nullable Interval closed;
+    /** Whether its machine refuses connections, from a crash until the restart. A machine without power stays silent. */
+    public boolean refusesConnections;
 
     private final SimProcess process;
     private final ProcessContext context;
@@ -58,9 +57,7 @@ public final class LifeCycle {
     public void start(Node fresh, boolean withGroupCommit) {
         node = fresh;
         groupCommit = withGroupCommit;
-        if (closed != null) {
-            closed = closed.within(new Interval(0, context.loop().nowNanos()));
-        }
+        refusesConnections = false;
         starting = true;
         downBy = ActiveFaults.NONE;
         process.step(new Start(process.party.steps()));

@@ -17,6 +17,9 @@ public record ProcessContext(
     public interface Sender {
         void send(SimProcess from, NodeId to, Message message);
 
+        /** Lets the machine of a crashed process answer a request that arrives for it. */
+        void refuse(SimProcess down, NodeId sender, Message message);
+
         /** Messages that are sent meanwhile to the same receiver travel together. */
         void inOneBatch(Runnable sends);
     }

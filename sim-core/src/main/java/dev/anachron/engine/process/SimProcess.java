@@ -66,6 +66,7 @@ public final class SimProcess {
     void arrive(Delivery delivery) {
         delivery.arrivedNanos = context.loop().nowNanos();
         if (!life.isUp()) {
+            context.sender().refuse(this, delivery.from, delivery.message);
             drop(delivery, " is down", Effect.RECEIVER_DOWN, life.downBy.last());
         } else if (!inbox.hasRoomFor(delivery)) {
             drop(delivery, " has a full queue", Effect.QUEUE_FULL, FaultCounters.NOBODY);

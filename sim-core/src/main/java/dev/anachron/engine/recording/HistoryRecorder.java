@@ -46,6 +46,7 @@ public final class HistoryRecorder implements OperationLog {
                 Version.NONE,
                 Version.NONE,
                 null));
+        recorder.load.invoked(id);
         recorder.invoked(id, client, command);
         return id;
     }
@@ -68,6 +69,7 @@ public final class HistoryRecorder implements OperationLog {
                 servedBy);
         operations.set(id, ended);
         recorder.completed(ended);
+        recorder.load.returned(id);
     }
 
     @Override

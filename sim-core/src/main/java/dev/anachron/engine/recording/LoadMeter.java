@@ -8,6 +8,7 @@ import dev.anachron.client.ClientSettings;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.LoadCounts;
@@ -29,8 +30,9 @@ public final class LoadMeter {
     private final Map<NodeId, LoadCounts.Client> clients = new LinkedHashMap<>();
     private final List<LoadCounts.Skipped> skipped = new ArrayList<>();
     private final OfNode[] nodes;
-    private final Interval loaded;
-    private final Interval window;
+    private final @Nullable FirstElection start;
+    private Interval loaded;
+    private Interval window;
     private long messages;
     private long weakReads;
     private long weakReadsBehindFlush;
@@ -77,6 +79,43 @@ public final class LoadMeter {
                         ? new Interval(0, setup.durationNanos())
                         : new Interval(fromNanos, untilNanos))
                 .within(setup.measuring().window());
+        boolean elects = setup.measuring().skipsElection()
+                && !setup.cluster()
+                        .service(setup.cluster().shards().all().get(0))
+                        .leaderless();
+        this.start = elects ? new FirstElection(setup, loaded) : null;
+    }
+
+    void invoked(int operation) {
+        if (start != null) {
+            start.invoked(operation, loop.nowNanos());
+        }
+    }
+
+    void returned(int operation) {
+        if (start != null && start.endsWith(operation, loop.nowNanos())) {
+            beginWindow();
+        }
+    }
+
+    void noted(NodeId node, Fact.Role role) {
+        if (start != null && start.endsWith(node, role, loop.nowNanos())) {
+            beginWindow();
+        }
+    }
+
+    /** Forgets all counts, except the work that nodes have begun and not yet done. */
+    private void beginWindow() {
+        window = new Interval(loop.nowNanos(), window.toNanos());
+        loaded = loaded.within(window);
+        messages = 0;
+        weakReads = 0;
+        weakReadsBehindFlush = 0;
+        for (OfNode node : nodes) {
+            node.processorNanos = loaded.overlapNanos(0, node.busyUntilNanos);
+            node.diskNanos = loaded.overlapNanos(node.flushFromNanos, node.flushUntilNanos);
+            Arrays.fill(node.longestQueues, 0);
+        }
     }
 
     private Interval workloadTime(Setup.ClientPlan plan, @Nullable Workload workload) {
@@ -166,7 +205,7 @@ public final class LoadMeter {
                     Arrays.stream(nodes[i].longestQueues).boxed().toList()));
         }
         return new LoadCounts(
-                setup.measuring(),
+                setup.measuring().from(window.fromNanos()),
                 loaded.within(new Interval(0, loop.nowNanos())),
                 clients,
                 skipped,

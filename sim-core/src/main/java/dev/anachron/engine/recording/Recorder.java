@@ -377,6 +377,9 @@ public final class Recorder {
                 leaders.noted(noted);
             }
         }
+        if (fact instanceof Fact.Role role) {
+            load.noted(process.id(), role);
+        }
         if (process.steps() != null) {
             process.steps().noted(new TraceEvent.Noted(atNanos, process.id(), fact, cause));
         }

@@ -1,9 +1,10 @@
 package dev.anachron.engine.transport;
 
-import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+import dev.anachron.client.Client;
+import dev.anachron.client.ConnectionRefused;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.Delivery;
@@ -137,7 +138,7 @@ public final class Transport implements ProcessContext.Sender, Network.Carrier {
 
     /** Tells each party that watches its connections, and has one to this process, that it is closed. */
     public void closeConnections(SimProcess from) {
-        from.life.closed = new Interval(loop.nowNanos(), SimTime.NEVER);
+        from.life.refusesConnections = true;
         for (NodeId id : processes.parties()) {
             LifeCycle other = processes.get(id).life;
             boolean connected = !id.equals(from.id) && routesOf(from).containsKey(id);
@@ -145,6 +146,19 @@ public final class Transport implements ProcessContext.Sender, Network.Carrier {
                 recorder.causedBy(TraceEvent.NO_INPUT);
                 transmit(from, id, new ConnectionClosed(), 0);
             }
+        }
+    }
+
+    @Override
+    public void refuse(SimProcess down, NodeId sender, Message message) {
+        LifeCycle other = processes.get(sender).life;
+        if (down.life.refusesConnections
+                && message instanceof Request request
+                && other.isUp()
+                && other.node() instanceof Client client
+                && client.heedsRefusals()) {
+            recorder.causedBy(TraceEvent.NO_INPUT);
+            transmit(down, sender, new ConnectionRefused(request.serial()), 0);
         }
     }
 

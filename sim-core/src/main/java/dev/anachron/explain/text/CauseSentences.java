@@ -16,6 +16,7 @@ import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,7 +73,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     Stream<String> wordings() {
         // A power cut lets nodes forget their votes, too, but the lost write is what matters.
         String mechanism = Stream.<Claim>concat(
-                        story.all(Copy.Unflushed.class), ShortAnswer.ranked(story.list()).stream())
+                        story.all(Copy.Gone.class)
+                                .filter(gone -> !(gone.event() instanceof Noted)
+                                        && story.has(ConsensusClaim.VotedTwice.class)),
+                        ShortAnswer.ranked(story.list()).stream())
                 .findFirst()
                 .or(() -> story.last(TransactionClaim.Deadlock.class))
                 .map(this::of)
@@ -186,7 +190,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             case DOWN -> "down";
             case PAUSED -> "paused";
             case LOST, ANSWER_LOST -> "out of reach";
-            
+
             default -> "";
         };
     }

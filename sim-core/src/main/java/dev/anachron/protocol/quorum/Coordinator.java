@@ -21,7 +21,6 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
-
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -364,7 +363,8 @@ final class Coordinator {
 
     private List<NodeId> chosen(List<NodeId> replicas, Rules.Contact contact, Need need) {
         return switch (contact) {
-            case ALL -> replicas;
+            case ALL -> draws.shuffled(replicas); // equally fast replicas answer in this order
+
             case FIRST -> need.firstOf(replicas);
             case DRAWN -> need.firstOf(draws.shuffled(replicas));
         };

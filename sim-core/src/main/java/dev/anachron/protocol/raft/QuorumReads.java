@@ -63,7 +63,8 @@ final class QuorumReads {
         Ticket ticket = new Ticket(request.client(), request.serial());
         String key = request.command().key();
         asking.put(request.client(), new Asking(request));
-        for (NodeId peer : server.peers()) {
+        // Equally fast peers answer in the order in which they are asked.
+        for (NodeId peer : server.context.random().child("quorum").shuffled(server.peers())) {
             out.send(peer, new AskCopy(ticket, key));
         }
         if (server.isMemberItself()) {

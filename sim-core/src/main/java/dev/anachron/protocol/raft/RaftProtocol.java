@@ -107,10 +107,9 @@ public final class RaftProtocol implements Protocol {
                     "The number of the member that should lead: any other leader hands over to it when it has the log,"
                             + " as to a member of MongoDB with a higher priority. With 0 there is none."),
             Setting.flag(
-                            "preferred-starts",
-                            "false",
-                            "Whether the preferred member stands for election as soon as the run begins.")
-                    .needing(Requirement.above("preferred", 0)),
+                    "preferred-starts",
+                    "false",
+                    "Whether the preferred member, or else the first, stands for election as soon as the run begins."),
             Setting.nodes(
                     "leaseholder",
                     "0",

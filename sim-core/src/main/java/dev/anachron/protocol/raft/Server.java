@@ -103,7 +103,10 @@ final class Server {
         }
         noteRole(out);
         resetElectionTimer(out);
-        if (settings.preferredStarts() && context.saved().isEmpty() && self().equals(preferred())) {
+        if (settings.preferredStarts()
+                && context.saved().isEmpty()
+                && self().equals(Objects.requireNonNullElse(
+                        preferred(), context.nodes().get(0)))) {
             out.setTimer(ElectionTimeout.ONLY, 0);
         }
     }

@@ -71,7 +71,7 @@ class MeasuresTest {
 
     @ParameterizedTest(name = "{0} = {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """
-        availability           | 0.472 | ''
+        availability           | 0.717 | ''
         converged-after        | NaN | ms
         election-time.max      | NaN | ms
         election-time.mean     | NaN | ms
@@ -213,7 +213,7 @@ class MeasuresTest {
         History history = HistoryText.parse(
                 "c1 read x → nil [0,150]\nc2 read x → nil [5,10]\nc1 read x → nil [240,250]");
         assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(150);
-        assertThat(measure("availability", history, TRACE)).isEqualTo(0.4);
+        assertThat(measure("availability", history, TRACE)).isEqualTo((10 + 245) / (250 + 245.0));
     }
 
     @Test

@@ -15,7 +15,7 @@ class OutagesTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         nothing fails            | c1 write x=1 [10,11]; c1 read x → 1 [90,91]                          | 1 n1 paused                         |
-        nothing ever succeeds    | c1 write x=1 [10,20] info; c1 read x [60,70] fail                     | 1 n1 paused                         | 10-70
+        nothing ever succeeds    | c1 write x=1 [10,20] info; c1 read x [60,70] fail                     | 1 n1 paused                         | 10-100
         a fault is the reason    | c1 write x=1 [10,11]; c1 write x=2 [30,40] info; c1 read x → 2 [90,91] | 25 fault begins cut; 45 fault ends cut | 30-91
         another one leads        | c1 write x=1 [10,11]; c1 write x=2 [30,40] info; c1 read x → 2 [90,91] | 1 n1 leader 1; 25 n1 crashed; 48 n2 leader 2 | 30-91
         there is no leader yet   | c1 write x=1 [10,20] info; c1 read x → 1 [90,91]                      | 50 n1 leader 1                      | 10-91

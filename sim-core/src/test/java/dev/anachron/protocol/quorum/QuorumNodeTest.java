@@ -212,7 +212,7 @@ public class QuorumNodeTest {
     void nodesBeyondTheStoresAreNotAsked() {
         NodeBench n1 = store(5, Map.of("stores", 4L));
         assertThat(n1.hears("c1", asks(READ, "quorum")))
-                .containsExactly("→n2 Get c1#1 x", "→n3 Get c1#1 x", "→n4 Get c1#1 x");
+                .containsExactlyInAnyOrder("→n2 Get c1#1 x", "→n3 Get c1#1 x", "→n4 Get c1#1 x");
     }
 
     @Test

@@ -73,7 +73,7 @@ class RegionsTest {
     void replicasMayBeCountedByRegion() {
         NodeBench n1 = store(Map.of("replicas-per-region", 2L));
         assertThat(n1.hears("c1", asks(new Command.Read("x"), "quorum")))
-                .containsExactly("→n6 Get c1#1 x", "→n2 Get c1#1 x", "→n4 Get c1#1 x");
+                .containsExactlyInAnyOrder("→n6 Get c1#1 x", "→n2 Get c1#1 x", "→n4 Get c1#1 x");
     }
 
     /** A write that has to wait for a quorum of each goes to so many, and no more. */

@@ -215,7 +215,7 @@ class RaftLevelsTest {
         void theNewestCopyOfAMajorityWins() {
             NodeBench n1 = follower();
             assertThat(n1.hears("c1", quorum))
-                    .containsExactly("→n2 AskCopy c1#1 x", "→n3 AskCopy c1#1 x");
+                    .containsExactlyInAnyOrder("→n2 AskCopy c1#1 x", "→n3 AskCopy c1#1 x");
             assertThat(n1.hears("n3", copy(2)))
                     .containsExactly(
                             "· answers c1#1 from the newest of 2 copies, that of n3 with what had been"

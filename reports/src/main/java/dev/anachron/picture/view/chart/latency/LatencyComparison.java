@@ -14,7 +14,6 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,11 +31,7 @@ public final class LatencyComparison extends AbstractChart implements Comparison
     private static final int NAMED = 3;
 
     /** The operations of one kind in a variant. */
-    private record Row(int lane, String variant, RequestAccount latencies) {
-        boolean hasTailOfStartUp() {
-            return latencies.isOfStartUp(latencies.sent().p99());
-        }
-    }
+    private record Row(int lane, String variant, RequestAccount latencies) {}
 
     /** The factor between the slowest and the fastest variant, and the finding about it. */
     private record Difference(double factor, String text) {}
@@ -129,9 +124,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         List<String> findings = new ArrayList<>();
         expected.ifPresent(findings::add);
         byKind.stream()
-                .filter(rows -> rows.stream()
-                        .anyMatch(row ->
-                                row.latencies.sent().p99().over() && !row.hasTailOfStartUp()))
+                .filter(rows ->
+                        rows.stream().anyMatch(row -> row.latencies.sent().p99().over()))
                 .sorted(Comparator.comparing(rows -> unanswered(rows) == rows.size()))
                 .findFirst()
                 .ifPresent(rows -> findings.add(outages(rows)));
@@ -186,9 +180,7 @@ public final class LatencyComparison extends AbstractChart implements Comparison
             Sample fast = which.apply(fastest.latencies.sent());
             Sample slow = which.apply(slowest.latencies.sent());
             double factor = slow.nanos() / (double) Math.max(1, fast.nanos());
-            if (factor > greatest
-                    && (slow.equals(slowest.latencies.sent().median())
-                            || !slowest.hasTailOfStartUp())) {
+            if (factor > greatest) {
                 greatest = factor;
                 finding = new Difference(
                         factor,

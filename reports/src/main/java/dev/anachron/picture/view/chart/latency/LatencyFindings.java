@@ -15,7 +15,6 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,8 +67,7 @@ final class LatencyFindings {
         }
         if (kinds.stream()
                 .anyMatch(one -> (long) ONE_FAILURE_IN * one.refused().size()
-                                >= one.sent().count()
-                        && !one.refused().stream().allMatch(one.startUp()))) {
+                        >= one.sent().count())) {
             return when(RequestAccount::refused, "failed");
         }
         if (measured().findAny().isPresent() && measured().allMatch(this::isUnmoved)) {
@@ -90,8 +88,7 @@ final class LatencyFindings {
 
     /** A rare time-out that no fault explains is left to the subtitle. */
     private boolean lacksAnswers(RequestAccount one) {
-        List<Operation> later =
-                one.unanswered().stream().filter(one.startUp().negate()).toList();
+        List<Operation> later = one.unanswered().stream().toList();
         return later.stream().anyMatch(this::disturbed)
                 || 100L * later.size() > one.sent().count();
     }
@@ -105,8 +102,7 @@ final class LatencyFindings {
 
     private String tail() {
         Optional<RequestAccount> worst = measured()
-                .filter(one ->
-                        one.sent().max().over() && !one.isOfStartUp(one.sent().max()))
+                .filter(one -> one.sent().max().over())
                 .max(Comparator.comparingDouble(one -> one.sent().percentOver()));
         if (worst.isPresent()) {
             RequestAccount one = worst.get();
@@ -122,11 +118,7 @@ final class LatencyFindings {
             return kinds.isEmpty() ? NOTHING : "Every operation failed";
         }
         boolean few = measured().anyMatch(one -> one.sent().count() < 100);
-        if (measured()
-                .anyMatch(one ->
-                        one.isOfStartUp(few ? one.sent().max() : one.sent().p99()))) {
-            return typical();
-        }
+
         if (few) {
             return each(
                     "The slowest ",
@@ -266,7 +258,6 @@ final class LatencyFindings {
     private Optional<String> spike(RequestAccount one) {
         Sample median = one.sent().median();
         return one.answered().stream()
-                .filter(one.startUp().negate())
                 .max(Comparator.comparingLong(Operation::latencyNanos))
                 .filter(slowest ->
                         disturbed(slowest) && slowest.latencyNanos() > 10 * median.nanos())

@@ -1,0 +1,82 @@
+package dev.anachron.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plain scenarios whose numbers could come from the simulator and not from the store, with their right results. */
+@Tag("long")
+class ArtefactCasesTest {
+    @TempDir
+    private Path out;
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        sweep | rw-staleness                  | 1 1?\\d[.\\d]* % .*broke linearizable.* 3 0 %
+        sweep | read-scaling                  | 1 4\\d\\d/s .* 3 1,\\d+/s .* 5 2,\\d+/s
+        sweep | raft-eventual                 | 3 [34]\\d[.\\d]* % \\S+ to \\S+ broke linearizable \\(
+        sweep | lag-load                      | 2/s 1?\\d[.\\d]* % .* 5/s 2\\d[.\\d]* % .* 20/s 5\\d[.\\d]* %
+        sweep | no-fault                      | consul 100 % .* cockroachdb 100 % .* mongodb 100 %
+        sweep | far-replica                   | different deadlines.* 80ms 0 ms .* longest wait 2\\d\\d ms; deadline 960 ms
+        sweep | cap                           | 'arrivals: open'.* strong .* 0 % of requests succeeded
+        sweep | loss-systems                  | 'arrivals: open'.* 9[.\\d]+ % of requests succeeded
+        sweep | late-answers                  | deadline 150 ms
+        sweep | short-cut                     | longest wait at least 1,000 ms
+        run   | tie-no-overlap                | (r reads [^%]* [234]\\d[.\\d]* % .*){3}
+        run   | tie-partial-write             | (broke monotonic-reads.*){3}
+        run   | script-two                    | served 50 % of the time
+        run   | script-beside                 | 9[5-9][.\\d]* % \\S+ % 1.0 s
+        run   | script-last                   | served 80 % of the time
+        run   | script-outage                 | 50 % 50 % 1.0 s
+        run   | outage-after-last-request     | % 50 % 1.0 s
+        run   | first-election-as-outage      | follower 100 % 100 % 0 ms .* after the first election
+        run   | crash-behind-partition        | base [^s]* % 1.0 s .* and-crash [^s]* % 1.0 s
+        run   | no-leader-yet                 | No node led at 2.000 s, so 'leader' in the partition matched none
+        run   | healthy-but-unavailable       | (100 % 100 % 0 ms .*){7}
+        run   | crash-before-the-first-leader | n1 crashed.* % 1[01].. s
+        run   | follower-returns              | (100 % 100 % 0 ms .*){3}
+        run   | failover-by-system            | dynamodb \\S+ % \\S+ % 2.. s
+        run   | mongodb-w1                    | In ‘counter’: Only a plain write honours 'w:1'.* 1[01]\\d acknowledged writes were lost
+        run   | mongo-late-commit             | base [^‘]* n3 answered 1. told
+        run   | postgresql-standby-down       | PostgreSQL replicates asynchronously by default
+        run   | primary-reads-stale           | (r reads [^%]* 0 % .*){2}
+        run   | standby-reads-ask-the-primary | (reader reads [^%]* [19][09][.\\d]+ % .*){4}(kept [^.]*monotonic-reads.*){4}
+        run   | slow-is-not-silent            | longest wait .* 30. ms .* if it fails or waits 150 ms
+        """)
+    void theResultIsThatOfTheStore(String command, String name, String pattern) {
+        assertThat(said(command, name)).containsPattern(pattern);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "measure.from=0s",
+                "faults=[{ at: 0s, for: 1s, crash: [n1, n2] }]",
+                "cluster.settings.election-timeout=150ms..150ms"
+            })
+    void aStartCountsOnRequestOrIfItIsNotOrdinary(String set) {
+        assertThat(said("run", "first-election-as-outage", "--set", set, "--variant", "follower"))
+                .contains("The longest outage was")
+                .doesNotContain("after the first election");
+    }
+
+    private String said(String command, String name, String... more) {
+        List<String> words = new ArrayList<>(List.of(
+                command,
+                "src/test/resources/dev/anachron/artefacts/" + name + ".yaml",
+                "--out",
+                out.toString()));
+        words.addAll(command.equals("run") ? List.of("--no-report") : List.of());
+        words.addAll(List.of(more));
+        Ran ran = Ran.of(words.toArray(String[]::new));
+        return (ran.err() + ran.out()).replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,32 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.check.AbstractMeasure;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.requests.RequestAccount;
+
+/** Unlike the longest outage, the longest wait depends on no deadline. */
+public final class LongestWait extends AbstractMeasure {
+    public LongestWait() {
+        super(
+                "longest-wait",
+                "The longest time that one request waited, with or without an answer.");
+    }
+
+    @Override
+    public String unit() {
+        return "ms";
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        return RequestAccount.of(run).stream()
+                .mapToDouble(one -> one.sent().max().millis())
+                .max()
+                .orElse(Double.NaN);
+    }
+
+    @Override
+    public boolean isLowerBound(Dossier run, String clients) {
+        return RequestAccount.of(run).stream().anyMatch(one -> !one.unanswered().isEmpty());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.anachron.engine.recording;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Finds the moment from which a cluster is running: every shard has a leader, and the requests that waited for one have returned.
+ * A start that meets a fault, needs many attempts or takes three quarters of the measured time has no such moment.
+ */
+final class FirstElection {
+    /** Leaves each node room for a split vote, with pre-votes. */
+    private static final int CANDIDACIES_PER_NODE = 4;
+
+    private final Shards shards;
+    private final Set<String> leaderless = new LinkedHashSet<>();
+    private final Set<Integer> waiting = new LinkedHashSet<>();
+    private long latestNanos;
+    private int candidaciesLeft;
+    private boolean asked;
+
+    /** @param loaded the time that is measured if the start counts */
+    FirstElection(Setup setup, Interval loaded) {
+        this.shards = setup.cluster().shards();
+        shards.all().forEach(shard -> leaderless.add(shard.name()));
+        this.candidaciesLeft = CANDIDACIES_PER_NODE * setup.cluster().nodes().size();
+        this.latestNanos = setup.faults().stream()
+                .filter(FirstElection::disturbs)
+                .mapToLong(PlannedFault::atNanos)
+                .reduce(loaded.toNanos() - loaded.nanos() / 4, Math::min);
+    }
+
+    /** An early time-out only chooses the leader, and a fault that lasts the whole run shows in the rest of it. */
+    private static boolean disturbs(PlannedFault one) {
+        boolean permanent =
+                one.atNanos() == 0 && one.forNanos() == SimTime.NEVER && !one.isTriggered();
+        return !permanent && one.fault().type() != FaultType.TIMEOUT;
+    }
+
+    void invoked(int operation, long atNanos) {
+        if (!leaderless.isEmpty() && atNanos < latestNanos) {
+            asked = true;
+            waiting.add(operation);
+        }
+    }
+
+    /** Whether the cluster runs from this role on. */
+    boolean endsWith(NodeId node, Fact.Role role, long atNanos) {
+        candidaciesLeft -= role.stands() ? 1 : 0;
+        boolean first = role.leads()
+                && leaderless.remove(Objects.requireNonNullElse(
+                                shards.home(node), shards.all().get(0))
+                        .name());
+        if (first && leaderless.isEmpty()) {
+            // A request that takes longer still was not waiting for the election.
+            latestNanos = Math.min(latestNanos, atNanos + SimTime.SECOND);
+        }
+        return first && isOver(atNanos);
+    }
+
+    /** Whether the cluster runs from the return of this operation on. */
+    boolean endsWith(int operation, long atNanos) {
+        return !waiting.isEmpty() && waiting.remove(operation) && isOver(atNanos);
+    }
+
+    private boolean isOver(long atNanos) {
+        return asked
+                && leaderless.isEmpty()
+                && waiting.isEmpty()
+                && candidaciesLeft >= 0
+                && atNanos <= latestNanos;
+    }
+}
