@@ -11,7 +11,8 @@
 <h1>${page.question().isEmpty() ? page.imprint().scenario() : page.question()}</h1>
 @if(page.imprint().recorded() && !page.story().isEmpty())<p class="cast">@template.prose(parts = page.storyParts())</p>@endif
 @template.reply(page = page)
-@if(page.tableAnswers())@template.numbers(table = page.table())@endif
+@if(page.tableAnswers())@template.numbers(table = page.table(), seed = page.imprint().seed())@endif
+@if(page.overview().first())@template.overview(page = page)@endif
 @template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
 @if(page.imprint().recorded())
 @template.words(words = page.words())
@@ -22,7 +23,8 @@
 @if(!page.imprint().recorded())@template.setup(page = page)@endif
 </header>
 <main>
-@if(!page.tableAnswers())@template.numbers(table = page.table())@endif
+@if(!page.tableAnswers())@template.numbers(table = page.table(), seed = page.imprint().seed())@endif
+@if(!page.overview().first())@template.overview(page = page)@endif
 @for(var variant : ForSupport.of(page.variants()))
 @template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown(), named = !page.unnamed(), stalenessFirst = ChartOrder.stalenessFirst(page))
 @endfor

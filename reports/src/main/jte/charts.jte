@@ -2,11 +2,13 @@
 @import dev.anachron.page.VariantView
 @param List<VariantView.Picture> pictures
 @param String place
+@param boolean narrow = false
 @if(!pictures.isEmpty())
 <div class="charts">
 @for(var picture : pictures)
 <figure class="chart">
-<div class="scroll" tabindex="0" role="region" aria-label="${picture.title()}">$unsafe{picture.svg(place)}</div>
+@if(narrow)<div class="on-narrow"><b>${picture.figure().title()}</b>$unsafe{picture.narrowSvg(place)}</div>@endif
+<div class="${narrow ? "on-wide" : null}" role="region" aria-label="${picture.title()}">$unsafe{picture.svg(place)}</div>
 <figcaption>${picture.caption()}</figcaption>
 </figure>
 @endfor

@@ -1,5 +1,6 @@
 @import dev.anachron.answer.RunTable
 @param RunTable table
+@param String seed
 @if(!table.parts().isEmpty())
 <section id="numbers" aria-label="The numbers of the run">
 @for(var part : table.parts())
@@ -11,6 +12,6 @@
 @endfor
 </tbody></table></div>
 @endfor
-@if(!table.notes().isEmpty())<p class="note">${String.join(" ", table.notes())}</p>@endif
+<p class="note">Seed ${seed}. ${String.join(" ", table.notes())}</p>
 </section>
 @endif

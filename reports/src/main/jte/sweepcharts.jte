@@ -1,7 +1,7 @@
 @import java.util.List
-@param List<String> charts
+@param List<dev.anachron.page.SweepView.Drawn> charts
 <div class="charts">
 @for(var chart : charts)
-<figure class="chart"><div class="scroll" tabindex="0">$unsafe{chart}</div></figure>
+<figure class="chart"><div class="on-wide">$unsafe{chart.wide()}</div><div class="on-narrow"><b>${chart.title()}</b>$unsafe{chart.narrow()}</div></figure>
 @endfor
 </div>

@@ -23,7 +23,7 @@
 <p>What holds only because nothing tried it is marked so among the expectations.</p>
 </aside>@endif
 
-@template.charts(pictures = ChartOrder.open(variant, stalenessFirst), place = id)
+@template.charts(pictures = ChartOrder.open(variant, stalenessFirst), place = id, narrow = true)
 <div class="tale${variant.why().steps().isEmpty() ? " plain" : ""}">
 @if(!variant.why().title().isEmpty())
 <div class="told">

@@ -17,13 +17,14 @@ record RequestTable(Report report) {
     private static final List<String> HEADINGS = List.of(
             "variant", "requests", "answered", "median", "p99", "slowest", "stale", "oldest");
 
-    /** The p99 of fewer requests is only the slowest one. */
-    private static final int FEWEST_FOR_P99 = 100;
-
     /** With too many rows, groups are merged by region, and then altogether. */
     Table table(int most, List<String> notes) {
         List<List<String>> all = rows(judged -> report.summary().variant(judged).groups());
-        List<List<String>> rows = all.size() > most ? rows(GroupNumbers::byRegion) : all;
+        List<List<String>> rows = all.size() > most
+                ? rows(judged -> GroupNumbers.regions(judged).stream()
+                        .map(name -> GroupNumbers.of(judged, name))
+                        .toList())
+                : all;
         if (rows.size() > most) {
             rows = rows(judged -> List.of(GroupNumbers.of(judged, "")));
         }
@@ -40,7 +41,7 @@ record RequestTable(Report report) {
     }
 
     private static boolean hidesWaits(RequestAccount requests) {
-        return requests.sent().count() >= FEWEST_FOR_P99 && requests.omissionHidesTail();
+        return requests.sent().hasP99() && requests.omissionHidesTail();
     }
 
     private List<List<String>> rows(Function<Judged, List<GroupNumbers>> groups) {
@@ -58,7 +59,7 @@ record RequestTable(Report report) {
     private List<String> row(Judged judged, GroupNumbers group, RequestAccount requests) {
         Quantiles sent = requests.sent();
         boolean timed = requests.measured();
-        boolean many = sent.count() >= FEWEST_FOR_P99;
+        boolean many = sent.hasP99();
         boolean stale = group.staleShare().value() > 0;
         boolean reads = requests.kind() == OperationKind.READ
                 ? !group.staleShare().isAbsent()

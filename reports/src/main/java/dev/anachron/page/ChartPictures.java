@@ -9,7 +9,6 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,14 +19,15 @@ import java.util.List;
 final class ChartPictures {
     private ChartPictures() {}
 
-    static List<Picture> of(Judged judged, boolean files) {
-        return of(Charts.of(judged), judged, files);
+    static List<Picture> of(Judged judged, Report report, boolean files) {
+        return of(Charts.of(judged), judged, report.variants(), files);
     }
 
-    static List<Picture> of(List<Chart> charts, Judged judged, boolean files) {
+    static List<Picture> of(
+            List<Chart> charts, Judged judged, List<Judged> variants, boolean files) {
         return charts.stream()
                 .filter(chart -> files || chart.section() != Chart.Section.FILE)
-                .map(chart -> picture(chart, chart.draw(judged)))
+                .map(chart -> picture(chart, chart.drawAmong(judged, variants)))
                 .toList();
     }
 

@@ -77,7 +77,7 @@ public final class HistoryView {
                 List.of(),
                 List.of(),
                 timeline.drawn(),
-                ChartPictures.of(Charts.of(report), judged, true),
+                ChartPictures.of(Charts.of(report), judged, List.of(judged), true),
                 List.of(),
                 judged.run().faults().stream().map(this::fault).toList(),
                 judged.variant().drawn(),

@@ -3,7 +3,9 @@ package dev.anachron.page;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.RunTable;
 import dev.anachron.base.Counts;
+import dev.anachron.picture.figure.Overview;
 import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
@@ -31,7 +33,8 @@ public record PageView(
         Reply reply,
         SidesView sides,
         SubjectSelector.Choice pictured,
-        RunTable table) {
+        RunTable table,
+        Overview overview) {
 
     /**
      * The greatest number of events in the page, for all variants together. More would make it slow
@@ -42,7 +45,7 @@ public record PageView(
     /** The characters of about two lines. */
     private static final int SHORT_STORY = 300;
 
-    /** A page without the table of a run. */
+    /** A page without the table and the overview of a run. */
     public PageView(
             String question,
             String answer,
@@ -73,7 +76,8 @@ public record PageView(
                 reply,
                 sides,
                 pictured,
-                RunTable.NONE);
+                RunTable.NONE,
+                Overview.NONE);
     }
 
     /** The data that are needed to create the page again. */
@@ -263,7 +267,8 @@ public record PageView(
                 SidesView.of(report),
                 new SubjectSelector.Choice(
                         variants.get(report.summary().main()).row().anchor()),
-                RunTable.of(report, false));
+                RunTable.of(report, false),
+                OverviewChart.of(report));
     }
 
     private static Badge met(Report report) {

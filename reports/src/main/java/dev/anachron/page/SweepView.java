@@ -164,18 +164,25 @@ public record SweepView(
     }
 
     /** Each as SVG, the answer first. */
-    public List<String> charts() {
+    public List<Drawn> charts() {
         return drawn(SweepCharts.belowAnswer(summary));
     }
 
-    public List<String> latencyCharts() {
+    public List<Drawn> latencyCharts() {
         return drawn(SweepCharts.ofLatency(summary));
     }
 
-    private List<String> drawn(Map<String, Figure> charts) {
+    /** A chart as SVG for wide screens, and for phones without its title. */
+    public record Drawn(String title, String wide, String narrow) {}
+
+    private List<Drawn> drawn(Map<String, Figure> charts) {
         return charts.entrySet().stream()
-                .map(chart -> Svg.render(
-                        chart.getValue().drawing(SweepCharts.source(summary)), chart.getKey()))
+                .map(chart -> new Drawn(
+                        chart.getValue().title(),
+                        Svg.render(
+                                chart.getValue().drawing(SweepCharts.source(summary)),
+                                chart.getKey()),
+                        Svg.render(chart.getValue().compact(), "narrow-" + chart.getKey())))
                 .toList();
     }
 

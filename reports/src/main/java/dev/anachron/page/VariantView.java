@@ -196,6 +196,11 @@ public record VariantView(
         public String svg(String place) {
             return Svg.render(figure.drawing(), place + "-" + name);
         }
+
+        /** The drawing for a phone, without its title. */
+        public String narrowSvg(String place) {
+            return Svg.render(figure.compact(), place + "-narrow-" + name);
+        }
     }
 
     /** The charts of a section. */
@@ -258,7 +263,7 @@ public record VariantView(
         FilmRecorder recorder =
                 new FilmRecorder(judged, HighlightSelector.cues(judged, focus, why, scene));
         ParallelResults<Recording, List<Picture>> recordingAndCharts = new ParallelResults<>(
-                recorder::record, () -> ChartPictures.of(judged, scene.saved()));
+                recorder::record, () -> ChartPictures.of(judged, report, scene.saved()));
         Recording recording = recordingAndCharts.first();
         ParallelResults<String, Timeline> filmAndTimeline = new ParallelResults<>(
                 () -> films.apply(recording.film()), () -> timeline(judged, focus, reference));

@@ -18,7 +18,6 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Trace;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -68,7 +67,7 @@ public final class FilmRecorder {
     }
 
     public Recording record() {
-        return new Recording(film(), judged.run().history(), words);
+        return new Recording(film(), judged.run().history(), words, cues.marks());
     }
 
     /** The windows that the film will have, for code that watches the nodes in the meantime. */

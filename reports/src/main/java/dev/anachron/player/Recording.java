@@ -1,14 +1,18 @@
 package dev.anachron.player;
 
 import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import java.util.Map;
 
 /** A film with the values that its texts were made of, for still pictures. */
 public final class Recording {
     private final Film film;
     private final History history;
     private final WordTable words;
+    private final Map<Integer, Integer> marks;
 
-    Recording(Film film, History history, WordTable words) {
+    Recording(Film film, History history, WordTable words, Map<Integer, Integer> marks) {
+        this.marks = marks;
         this.film = film;
         this.history = history;
         this.words = words;
@@ -31,5 +35,10 @@ public final class Recording {
     /** The versions behind a number in {@link NodeStates.Holding#version()}. */
     public HeldVersions versions(long word) {
         return words.source(word, HeldVersions.class);
+    }
+
+    /** The mark of any operation, even of one outside the film's excerpt; 0 for none. */
+    public int mark(Operation operation) {
+        return marks.getOrDefault(operation.id(), 0);
     }
 }

@@ -9,11 +9,11 @@ import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.scenario.Setup;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The requests of one client group in the measuring window.
@@ -33,8 +33,21 @@ public record GroupNumbers(
                 Measurement.exactly(new StalenessTime(Percentile.MAX).measure(run, name)));
     }
 
-    /** The numbers of each entry of {@code clients} that has a workload or a long script. */
+    /** The numbers of each group that has a workload or a long script. */
     static List<GroupNumbers> byGroup(Judged judged) {
+        Setup setup = judged.variant().setup();
+        return firstMembers(judged).entrySet().stream()
+                .filter(group -> group.getValue().workload() != null || !Steps.isShort(setup))
+                .map(group -> of(judged, group.getKey()))
+                .toList();
+    }
+
+    public static List<String> groups(Judged judged) {
+        return List.copyOf(firstMembers(judged).keySet());
+    }
+
+    /** The first client of each entry of {@code clients} that sent a request, by the entry's name. */
+    public static Map<String, Setup.ClientPlan> firstMembers(Judged judged) {
         Setup setup = judged.variant().setup();
         Map<NodeId, String> groups = new HashMap<>();
         setup.measuring().groups().forEach((name, members) -> {
@@ -42,25 +55,24 @@ public record GroupNumbers(
                 members.forEach(member -> groups.put(member, name));
             }
         });
-        return setup.clients().stream()
-                .filter(client -> client.workload() != null || !Steps.isShort(setup))
-                .map(client -> client.settings().id())
-                .map(client -> groups.getOrDefault(client, client.name()))
-                .distinct()
-                .map(name -> of(judged, name))
-                .toList();
+        Map<String, Setup.ClientPlan> first = new LinkedHashMap<>();
+        for (Setup.ClientPlan client : setup.clients()) {
+            NodeId id = client.settings().id();
+            if (judged.dossier().byClient().containsKey(id)) {
+                first.putIfAbsent(groups.getOrDefault(id, id.name()), client);
+            }
+        }
+        return first;
     }
 
-    /** The numbers of each region, or of all clients if some are in none. */
-    public static List<GroupNumbers> byRegion(Judged judged) {
+    /** The regions with clients, or the empty name if some clients are in none. */
+    public static List<String> regions(Judged judged) {
         Setup setup = judged.variant().setup();
         Map<String, List<NodeId>> regions = new TreeMap<>(setup.measuring().groups());
         regions.entrySet().removeIf(one -> isCounted(one.getKey(), one.getValue()));
         boolean complete = regions.values().stream().mapToInt(List::size).sum()
                 == setup.clients().size();
-        return (complete ? regions.keySet().stream() : Stream.of(""))
-                .map(name -> of(judged, name))
-                .toList();
+        return complete ? List.copyOf(regions.keySet()) : List.of("");
     }
 
     /** The clients of a {@code count} are numbered from 1. */

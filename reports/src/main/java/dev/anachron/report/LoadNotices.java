@@ -20,10 +20,7 @@ import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.RequestAccount;
-import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Expectation;
-import dev.anachron.scenario.Setup;
-import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.trace.LoadCounts;
 import java.util.ArrayList;
@@ -45,7 +42,6 @@ public final class LoadNotices {
     private static final int SKIPPED_ONE_IN = 10;
 
     private static final double WIDE_GAP = 0.2;
-    private static final int MANY_CLIENTS = 10;
 
     public static final List<String> OF_AVAILABILITY = List.of("availability", "unavailable-for");
 
@@ -62,7 +58,6 @@ public final class LoadNotices {
                         rate(judged),
                         survivors(judged),
                         fewSamples(judged),
-                        oneReplica(judged),
                         deadline(judged),
                         fewRequests(judged))
                 .flatMap(Optional::stream)
@@ -81,14 +76,31 @@ public final class LoadNotices {
 
     /** A sentence for the measuring windows of the variants. */
     public static List<String> windows(Report report) {
-        return byVariant(report, one -> {
-            Measuring measuring = one.dossier().load().measuring();
-            return window(one)
-                    .map(time -> "Measured " + time
-                            + (measuring.window().equals(measuring.givenWindow())
-                                    ? "; promises are judged on the whole run."
-                                    : ", after the first election."));
-        });
+        // Variants differ by a few milliseconds in their first elections, which needs no line for
+        // each.
+        List<String> starts = report.variants().stream()
+                .filter(LoadNotices::skippedElection)
+                .map(one -> one.dossier().load().measuring().window().fromNanos())
+                .sorted()
+                .map(SimTime::length)
+                .distinct()
+                .toList();
+        String start = starts.size() > 1
+                ? "between " + starts.get(0) + " and " + starts.get(starts.size() - 1)
+                : String.join("", starts);
+        return byVariant(
+                report,
+                one -> skippedElection(one)
+                                && !one.variant().setup().measuring().hasWindow()
+                        ? Optional.of("Measured from " + start + ", after the first election.")
+                        : window(one)
+                                .map(time -> "Measured " + time
+                                        + "; promises are judged on the whole run."));
+    }
+
+    private static boolean skippedElection(Judged judged) {
+        Measuring measuring = judged.dossier().load().measuring();
+        return !measuring.window().equals(measuring.givenWindow());
     }
 
     /** Says so if clients that waited for their time-outs explain why availability is far below the share of successful requests. */
@@ -282,36 +294,6 @@ public final class LoadNotices {
                                                 shown.account().sent().count(),
                                                 shown.account().kind().noun())
                                         + ", and needs " + Digits.grouped(one.fewestSamples()))));
-    }
-
-    private static Optional<Notice> oneReplica(Judged judged) {
-        Setup setup = judged.variant().setup();
-        if (setup.clients().size() < MANY_CLIENTS) {
-            return Optional.empty();
-        }
-        boolean anywhere =
-                setup.cluster().service(setup.cluster().shards().all().get(0)).writesAnywhere();
-        Set<NodeId> free = setup.clients().stream()
-                .map(Setup.ClientPlan::settings)
-                .filter(one -> one.sees().size() > 1
-                        && (anywhere
-                                || !List.of(ConsistencyLevel.STRONG, ConsistencyLevel.LEADER)
-                                        .contains(one.levels().reads())))
-                .map(ClientSettings::id)
-                .collect(Collectors.toSet());
-        List<NodeId> serving = judged.run().history().operations().stream()
-                .filter(one ->
-                        (anywhere || one.isRead()) && free.contains(one.client().owner()))
-                .flatMap(one -> Stream.ofNullable(one.servedBy()))
-                .distinct()
-                .toList();
-        return free.size() >= MANY_CLIENTS && serving.size() == 1
-                ? Optional.of(new Notice(
-                        "one replica",
-                        "all " + Digits.grouped(free.size()) + " clients that could choose asked "
-                                + serving.get(0)
-                                + "; 'routing: roaming' or 'sees: round-robin' spreads them"))
-                : Optional.empty();
     }
 
     private static Optional<Notice> deadline(Judged judged) {

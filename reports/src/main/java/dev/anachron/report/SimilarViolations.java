@@ -128,4 +128,16 @@ public final class SimilarViolations {
         }
         return inverted;
     }
+
+    /** The reads that returned an older version than their client had read before, if that broke monotonic reads. */
+    public static Set<Integer> backwards(Judged judged) {
+        return Findings.named(judged, "monotonic-reads")
+                .filter(Findings::isProven)
+                .map(finding -> Focus.of(finding, judged))
+                .map(focus -> Stream.concat(
+                                of(judged.dossier(), focus).stream(),
+                                Stream.ofNullable(focus.wrong()).map(Operation::id))
+                        .collect(Collectors.toSet()))
+                .orElse(Set.of());
+    }
 }

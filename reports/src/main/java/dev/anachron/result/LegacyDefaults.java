@@ -15,6 +15,7 @@ import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VendorDepartures;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Overview;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(Distinction.class, Distinction.NONE),
             Map.entry(VendorDepartures.class, VendorDepartures.NONE),
             Map.entry(RunTable.class, RunTable.NONE),
+            Map.entry(Overview.class, Overview.NONE),
             Map.entry(Reply.class, Reply.NONE),
             Map.entry(VariantHeadline.class, VariantHeadline.NONE),
             Map.entry(TransactionCost.class, TransactionCost.NONE),

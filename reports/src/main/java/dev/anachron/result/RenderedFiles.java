@@ -11,7 +11,7 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Svg;
-
+import dev.anachron.picture.view.chart.OverviewChart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +62,9 @@ public final class RenderedFiles {
         // Pictures of all variants come first.
         String scenario = page.imprint().source();
         Map<String, Supplier<Drawing>> common = new LinkedHashMap<>();
+        if (!page.overview().columns().isEmpty()) {
+            common.put(OverviewChart.NAME, () -> page.overview().drawing(scenario));
+        }
         if (FirstPicture.isIn(page)) {
             common.put(Rendering.WHY, () -> FirstPicture.slide(page).drawing());
         }

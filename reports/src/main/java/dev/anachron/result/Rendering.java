@@ -4,7 +4,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Comparisons;
-
+import dev.anachron.picture.view.chart.OverviewChart;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,12 +40,34 @@ public record Rendering(boolean page, List<String> charts, boolean svg, boolean 
         Stream<String> charts = Stream.concat(
                 Charts.ALL.stream().map(Chart::name),
                 Comparisons.ALL.stream().map(Comparison::name));
-        return Stream.concat(charts, Stream.of(TIMELINE, WHY)).toList();
+        return Stream.concat(charts, Stream.of(TIMELINE, WHY, OverviewChart.NAME))
+                .toList();
     }
 
     /** A chosen chart brings the one that compares the variants in the same quantity. */
     boolean has(String chart) {
         return charts.stream()
                 .anyMatch(one -> chart.equals(one) || chart.equals(one + "-by-variant"));
+    }
+
+    /** What a run must have for a chart to be drawn. */
+    public static String needs(String chart) {
+        return switch (chart) {
+            case TIMELINE -> "--svg";
+            case "odds" -> "--odds and a violation";
+            case "latency-staleness" -> "three variants with reads, some of them stale";
+            case "latency-by-variant" -> "two variants with requests";
+            case "staleness-by-variant" -> "two variants, and a stale read";
+            case "same-moment" -> "a violation that clients saw";
+            case "t-visibility" -> "a client with the workload 'probe'";
+            case "election-times", "election-times-near" ->
+                "many elections, as with the fault 'failovers'";
+            case "leaders", "elections" -> "nodes that elect leaders";
+            case "clock-error" -> "a wrong clock";
+            case "leases" -> "leases";
+            case "queue" -> "messages that waited at a node";
+            case "state" -> "nodes that show their state";
+            default -> "requests of clients that it can show";
+        };
     }
 }

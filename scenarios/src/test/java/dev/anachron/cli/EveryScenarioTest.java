@@ -97,7 +97,7 @@ class EveryScenarioTest {
                         "anachron run " + scenario + " --no-report --out result", ran)
                 .replace(result.toString(), "result")
                 .replace("Report: result/report.html\n", "")
-                .replaceAll("(?m)^(Latency|Staleness): result/charts/.*\\.png\n", "");
+                .replaceAll("(?m)^(Overview|Why): result/charts/.*\\.png\n", "");
         Transcripts.compare("run/" + scenario + ".txt", said);
         OneJudge.agrees(result);
     }

@@ -78,7 +78,7 @@ class ExperimentPageTest {
         SweepView page = SweepView.of(run(yaml(DISTANCE
                 + ", labels: { network.latency: distance, latency.read.p50: usual wait }")));
         assertThat(page.answer()).startsWith("The usual wait was lowest with distance = 1ms");
-        assertThat(page.charts().get(0)).contains("distance (ms)", "usual wait (ms)");
+        assertThat(page.charts().get(0).wide()).contains("distance (ms)", "usual wait (ms)");
         assertThat(SweepRun.of(folder, yaml(DISTANCE + ", labels: { network.latenzy: distance }"))
                         .said())
                 .contains("did you mean 'network.latency'");

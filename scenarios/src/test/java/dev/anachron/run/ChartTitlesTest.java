@@ -3,13 +3,11 @@ package dev.anachron.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
-import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
-import dev.anachron.picture.view.chart.latency.LatencyComparison;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario;
 import java.io.InputStream;
@@ -53,37 +51,24 @@ class ChartTitlesTest {
     }
 
     @Test
-    void variantsAreComparedByTheExpectedNumber() throws Exception {
+    void aLatencyThatIsTheFindingIsTheTitle() throws Exception {
         Report report = report("slow-tail.yaml");
 
-        assertThat(new LatencyComparison().draw(report).map(Figure::title))
-                .contains("The write p99 is 94.7 ms in write-all and 18.7 ms in majority");
+        assertThat(latency(report).title()).matches("The p99 write latency was .* ms.");
         assertThat(latency(report).bands())
                 .extracting(Figure.Band::label)
                 .containsExactly("Messages to n3 delayed by 80 ms");
     }
 
     @Test
-    void anOutageIsTheTitleAndItsDetailsAreInTheCaption() throws Exception {
+    void anotherFindingLeavesTheNameOfTheChart() throws Exception {
         Figure figure = latency(report("two-of-five.yaml"));
 
-        assertThat(figure.title())
-                .isEqualTo("c1 had an outage of 3.2 s when 3 of 5 nodes were down");
-        assertThat(figure.subtitle())
-                .isEqualTo(
-                        "Latency over time · base. 75 reads and 83 writes, of which 3 timed out.");
+        assertThat(figure.title()).isEqualTo("Latency over time · base");
+        assertThat(figure.subtitle()).endsWith(", of which 3 timed out.");
         assertThat(figure.caption("Marks."))
                 .startsWith("Waiting clients never sent")
                 .endsWith(". Marks.");
-    }
-
-    @Test
-    void aSlowStartIsATitleOnlyIfItWaitsForTheEndOfAFault() throws Exception {
-        assertThat(latency(report(new Library().find("monotonic-reads"))).title())
-                .isEqualTo("The median read took 4.51 ms, the median write 8.9 ms");
-        assertThat(latency(report(raft("6s", "{ at: 0s, for: 1200ms, crash: [n1, n2] }")))
-                        .title())
-                .endsWith("when 2 of 3 nodes were down");
     }
 
     @ParameterizedTest

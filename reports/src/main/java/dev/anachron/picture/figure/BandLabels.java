@@ -11,7 +11,6 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,12 +32,26 @@ final class BandLabels {
     private final List<Label> labels = new ArrayList<>();
     private final List<Double> ends = new ArrayList<>();
     private final LabelRows rows = new LabelRows(MOST_ROWS);
+    private final FaultLanes lanes;
     private int hidden;
 
-    private BandLabels() {}
+    private BandLabels(FaultLanes lanes) {
+        this.lanes = lanes;
+    }
+
+    private boolean hasLanes() {
+        return lanes.figure().guides().isEmpty() && lanes.areNeeded();
+    }
+
+    List<Figure.Band> shaded() {
+        return hasLanes() ? lanes.shaded() : lanes.figure().bands();
+    }
 
     static BandLabels of(Figure figure, double left, double width, double right) {
-        BandLabels labels = new BandLabels();
+        BandLabels labels = new BandLabels(new FaultLanes(figure, width));
+        if (labels.hasLanes()) {
+            return labels;
+        }
         record Wanted(double x, String words) {}
         List<Wanted> wanted = new ArrayList<>();
         for (Figure.Band band : figure.bands()) {
@@ -66,7 +79,7 @@ final class BandLabels {
     /** The height of all rows. */
     double height() {
         if (labels.isEmpty()) {
-            return 4;
+            return 4 + lanes.height();
         }
         int used = 1 + labels.stream().mapToInt(Label::row).max().orElse(0);
         return used * ROW + (hidden == 0 ? 0 : ROW) + 4;
@@ -74,6 +87,10 @@ final class BandLabels {
 
     /** Adds the words above the plot, and the lines at both ends of bands and at guides. */
     void draw(Box plot, double right, Canvas canvas) {
+        if (hasLanes()) {
+            lanes.draw(plot, canvas);
+            return;
+        }
         List<Segment> rules = new ArrayList<>();
         for (Label label : labels) {
             canvas.text(LOOK, Anchor.START, label.x, plot.y() - 7 - label.row * ROW, label.words);

@@ -10,7 +10,6 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Style;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
@@ -29,6 +28,7 @@ final class FigureLayout {
     private static final double UNDER_PLOT = 54;
     private static final Box PHONE = new Box(0, 0, 440, 440);
     private static final double TICK_ROOM = 60;
+    private static final double LOW_PLOT = 200;
     private static final double LARGEST_TITLE = 23;
     private static final double SMALLEST_TITLE = 19;
     private static final int MOST_LINES = 3;
@@ -64,22 +64,7 @@ final class FigureLayout {
         Box plot = new Box(left, top, width, Math.rint(page.height() - UNDER_PLOT - top));
         labels.draw(plot, page.width() - MARGIN, canvas);
         Place place = new Place(figure, plot);
-        canvas.add(new Mark.Plot(
-                plot,
-                apart(
-                        ticks(
-                                figure.x(),
-                                (int) Math.min(10, width / TICK_ROOM),
-                                f -> plot.x() + f * plot.width()),
-                        tick -> Mark.Plot.TICK.width(tick.label()) + 2),
-                apart(
-                        ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height()),
-                        tick -> Mark.Plot.TICK.size()),
-                bands(place),
-                MarkLayout.of(figure, place, canvas),
-                figure.x() instanceof Axis.Numbers x && x.isTime()
-                        ? new Mark.Plot.Seconds(x.from(), x.to())
-                        : null));
+        canvas.add(plot(place, labels.shaded(), canvas));
         beside.draw(place, canvas);
         xLabel(plot);
         notice(plot);
@@ -90,6 +75,31 @@ final class FigureLayout {
                 page.height(),
                 figure.title(),
                 figure.alt());
+    }
+
+    /** The axes and marks of a figure in its place. */
+    static Mark.Plot plot(Place place, List<Figure.Band> shaded, Canvas canvas) {
+        Figure figure = place.figure();
+        Box plot = place.plot();
+        return new Mark.Plot(
+                plot,
+                apart(
+                        ticks(
+                                figure.x(),
+                                (int) Math.max(5, Math.min(10, plot.width() / TICK_ROOM)),
+                                f -> plot.x() + f * plot.width()),
+                        tick -> Mark.Plot.TICK.width(tick.label()) + 2),
+                apart(
+                        ticks(
+                                figure.y(),
+                                plot.height() < LOW_PLOT ? 5 : 7,
+                                f -> plot.bottom() - f * plot.height()),
+                        tick -> Mark.Plot.TICK.size()),
+                shaded.stream().map(band -> place.band(band.from(), band.to())).toList(),
+                MarkLayout.of(figure, place, canvas),
+                figure.x() instanceof Axis.Numbers x && x.isTime()
+                        ? new Mark.Plot.Seconds(x.from(), x.to())
+                        : null);
     }
 
     /** Title and subtitle; returns where they end. A long title is smaller, and then has more lines. */
@@ -170,12 +180,6 @@ final class FigureLayout {
         return Math.rint(MARGIN + Math.max(24, widest) + 10);
     }
 
-    private List<Box> bands(Place place) {
-        return figure.bands().stream()
-                .map(band -> place.band(band.from(), band.to()))
-                .toList();
-    }
-
     private static List<Tick> ticks(Axis axis, int most, DoubleUnaryOperator at) {
         return Ticks.of(axis, most).stream()
                 .map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label()))
@@ -197,7 +201,7 @@ final class FigureLayout {
         return kept;
     }
 
-    private static String label(Axis axis) {
+    static String label(Axis axis) {
         if (axis instanceof Axis.Ticked ticked) {
             return label(ticked.numbers());
         }

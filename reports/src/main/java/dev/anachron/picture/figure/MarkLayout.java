@@ -12,9 +12,10 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
-
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Converts the marks of a figure into marks of a drawing, with their labels. */
 final class MarkLayout {
@@ -25,6 +26,7 @@ final class MarkLayout {
     private static final int MANY = 100;
 
     private static final double DOT = 7;
+    private static final double SPOT = 3;
     private static final double BIG_DOT = 11;
     private static final double RUG_INSET = 9;
     private static final Lettering LABEL = Lettering.plain(13, true);
@@ -166,9 +168,14 @@ final class MarkLayout {
     private void points(Series.Points points) {
         List<Position> plain = new ArrayList<>();
         List<Position> big = new ArrayList<>();
+        Set<Long> spots = new HashSet<>();
         for (Series.Point point : points.points()) {
             Position at = place.at(point.at());
-            (point.emphasised() ? big : plain).add(at);
+            // In a small plot, many marks fall on one spot.
+            if (spots.add((Math.round(at.x() / SPOT) << 16) + Math.round(at.y() / SPOT))
+                    || point.emphasised()) {
+                (point.emphasised() ? big : plain).add(at);
+            }
             if (!point.note().isEmpty()) {
                 keepClear(at, BIG_DOT);
                 canvas.add(Label.naming(

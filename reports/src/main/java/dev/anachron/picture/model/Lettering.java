@@ -3,7 +3,10 @@ package dev.anachron.picture.model;
 /** The look of a text. With classes, size and weight are those that the style sheet gives them. */
 public record Lettering(double size, boolean bold, Style style) {
     public static Lettering of(double size, boolean bold, Role role) {
-        return new Lettering(size, bold, new Style.Paint(role, Pen.FULL));
+        // The green of writes is light, so that it differs from reads in grey. Letters need a
+        // darker one.
+        return new Lettering(
+                size, bold, new Style.Paint(role == Role.WRITE ? Role.SECOND : role, Pen.FULL));
     }
 
     /** In the colour of ordinary text. */

@@ -14,8 +14,8 @@ public final class Palette {
             case VIOLATION -> 0xC24E00;
             case FAULT -> 0xFFD21F;
             case UPDATE, LEADER, MARK, FIRST -> 0x16191D;
-            case READ, FRESH -> 0x1F78C1;
-            case WRITE -> 0x1B8A4B;
+            case READ, FRESH -> 0x123F85;
+            case WRITE -> 0x62B882;
             case PLAIN -> 0x59616B;
             case FAINT, OUTVOTED -> 0x9AA3AD;
             case FAILED, SEVENTH -> 0xC3CAD2;

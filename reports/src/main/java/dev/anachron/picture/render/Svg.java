@@ -15,7 +15,6 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -24,6 +23,7 @@ import java.util.function.Function;
 public final class Svg {
     private final StringBuilder out = new StringBuilder();
     private final String id;
+    private int plots;
 
     private final Function<Role, String> colours;
 
@@ -167,7 +167,8 @@ public final class Svg {
 
     private void plot(Plot plot) {
         Box area = plot.area();
-        out.append("<clipPath id=\"" + id + "-plot\"><rect");
+        String clip = id + "-plot" + (plots++ == 0 ? "" : plots);
+        out.append("<clipPath id=\"" + clip + "\"><rect");
         box(area);
         out.append("/></clipPath>");
         for (Box band : plot.bands()) {
@@ -178,7 +179,7 @@ public final class Svg {
         if (!plot.xTicks().isEmpty() || !plot.yTicks().isEmpty()) {
             axes(plot, area);
         }
-        out.append("<g clip-path=\"url(#" + id + "-plot)\">");
+        out.append("<g clip-path=\"url(#" + clip + ")\">");
         plot.marks().forEach(this::mark);
         out.append("</g>");
     }

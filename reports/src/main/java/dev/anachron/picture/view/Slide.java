@@ -13,7 +13,6 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.summary.Paints;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,15 +27,15 @@ public record Slide(String question, String answer, Drawing picture, String sour
     public static final int PREVIEW_WIDTH = 1200;
 
     private static final double PREVIEW_HEIGHT = 630;
-    private static final double MARGIN = 40;
+    private static final double MARGIN = 30;
     private static final double LINE = 1.3;
 
     /** Without a picture the sheet is narrow, so that the words are large. */
     private static final double LEAST_WIDTH = 700;
 
-    private static final Lettering QUESTION = Lettering.plain(32, true);
-    private static final Lettering ANSWER = Lettering.plain(21, false);
-    private static final Lettering SOURCE = Lettering.muted(14);
+    private static final Lettering QUESTION = Lettering.plain(24, true);
+    private static final Lettering ANSWER = Lettering.plain(16, false);
+    private static final Lettering SOURCE = Lettering.muted(12);
 
     /** In the format 16:9. */
     public Drawing drawing() {

@@ -2,8 +2,11 @@ package dev.anachron.cli.option;
 
 import dev.anachron.result.Rendering;
 import dev.anachron.text.Nearest;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -44,6 +47,22 @@ public final class ChartArguments {
                 ? Rendering.names()
                 : charts.stream().filter(name -> !name.equals(NONE)).distinct().toList();
         return new Rendering(true, chosen, svg, lesson);
+    }
+
+    /** Says why a chart that was asked for by name is not in a result. */
+    public void tellMissing(Path folder, List<String> variants) {
+        for (String name : charts) {
+            boolean written = Stream.concat(Stream.of(""), variants.stream())
+                    .map(variant -> folder.resolve(variant).resolve("charts"))
+                    .anyMatch(place -> Files.exists(place.resolve(name + ".png"))
+                            || Files.exists(place.resolve(name + ".svg")));
+            if (!written && !List.of(ALL, NONE).contains(name)) {
+                spec.commandLine()
+                        .getErr()
+                        .println("Note: the chart '" + name + "' was not drawn: it needs "
+                                + Rendering.needs(name) + ".");
+            }
+        }
     }
 
     private void known(String name) {

@@ -70,6 +70,9 @@ public final class ReportCommand extends Subcommand {
         if (out == null) {
             ResultFolder.renew(
                     stored, RenderedFiles.of(page.page(), page.request(), charts.rendering()));
+            charts.tellMissing(
+                    stored.folder(),
+                    stored.variants().stream().map(one -> one.name()).toList());
             return stored.folder().resolve("report.html");
         }
         WholeFile.at(out)

@@ -5,23 +5,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Names the two charts that most users look for among the files of a result. */
+/** Names the two pictures that most users look for among the files of a result. */
 final class ChartPaths {
     private ChartPaths() {}
 
-    /** With several variants, these are the charts that compare them. */
     static List<String> lines(Path folder) {
-        return Stream.concat(
-                        line("Latency: ", "latency", folder),
-                        line("Staleness: ", "staleness", folder))
+        return Stream.concat(line("Overview: ", "overview", folder), line("Why: ", "why", folder))
                 .toList();
     }
 
     private static Stream<String> line(String label, String chart, Path folder) {
-        return Stream.of(chart + "-by-variant.png", chart + ".png")
-                .map(folder.resolve("charts")::resolve)
+        return Stream.of(folder.resolve("charts").resolve(chart + ".png"))
                 .filter(Files::exists)
-                .limit(1)
                 .map(file -> label + file);
     }
 }

@@ -226,6 +226,9 @@ public final class RunCommand extends Subcommand {
             terminal().out().println("Result: " + folder);
             ChartPaths.lines(folder).forEach(terminal().out()::println);
         }
+        charts.tellMissing(
+                folder,
+                report.variants().stream().map(one -> one.variant().name()).toList());
         present(folder.resolve("report.html"));
         summary.ifPresent(ShortTranscript::printAnswer);
         if (!json

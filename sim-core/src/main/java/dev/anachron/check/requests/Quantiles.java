@@ -2,7 +2,6 @@ package dev.anachron.check.requests;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -115,6 +114,11 @@ public final class Quantiles {
 
     public Sample median() {
         return at(50);
+    }
+
+    /** With fewer than 100 samples, the p99 is only the greatest one. */
+    public boolean hasP99() {
+        return count() >= 100;
     }
 
     public Sample p99() {

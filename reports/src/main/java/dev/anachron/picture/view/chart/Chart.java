@@ -2,8 +2,8 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
-
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A kind of picture of one variant. */
 public interface Chart extends ChartKind {
@@ -28,6 +28,20 @@ public interface Chart extends ChartKind {
     }
 
     Figure draw(Judged judged);
+
+    /** The chart of one of several variants, which may share its axes with theirs. */
+    default Figure drawAmong(Judged judged, List<Judged> variants) {
+        return draw(judged);
+    }
+
+    /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
+    default Figure.Heading heading(
+            Judged judged, Predicate<String> shows, List<String> details, String notice) {
+        return judged.shown()
+                .filter(finding -> shows.test(finding.checker()))
+                .map(finding -> findingHeading(judged, finding.verdict().reason(), details, notice))
+                .orElseGet(() -> TitleWords.heading("", title(judged), details, notice));
+    }
 
     /** The title with the name of the variant. */
     default String title(Judged judged) {

@@ -1,18 +1,25 @@
 package dev.anachron.picture.view.chart;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.report.Judged;
 import dev.anachron.spi.Spelling;
-
+import dev.anachron.trace.FaultType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Common parts of all charts over true time: the axis and the windows of the faults. */
 public final class OverTime {
-    private static final int LONGEST_NAME = 100;
+    public static final int LONGEST_NAME = 100;
+    private static final int LANES_AT_MOST = 5;
 
     private OverTime() {}
 
@@ -46,18 +53,74 @@ public final class OverTime {
         return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(endNanos(run)));
     }
 
-    /** A band for each fault, cut off at the end of the run. Faults of recorded histories keep their spelling. */
+    /** A band for each fault, cut off at the end of the run. */
     public static List<Figure.Band> bands(Run run) {
+        return bands(
+                run,
+                LONGEST_NAME,
+                fault -> Stream.of(new Interval(fault.atNanos(), fault.untilNanos())));
+    }
+
+    /** The bands on an axis, with one for each pause of a garbage collector. A longer label than given names only the type. */
+    public static List<Figure.Band> bands(Judged judged, Axis.Numbers x, int letters) {
+        return within(
+                bands(
+                        judged.run(),
+                        letters,
+                        fault -> fault.type() == FaultType.GARBAGE_COLLECTION
+                                ? judged.dossier().timeline().stops().stream()
+                                        .filter(stop -> stop.began().fault() == fault.number())
+                                        .map(stop -> new Interval(stop.fromNanos(), stop.toNanos()))
+                                : Stream.of(new Interval(fault.atNanos(), fault.untilNanos()))),
+                x.from(),
+                x.to());
+    }
+
+    /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
+    private static List<Figure.Band> bands(
+            Run run, int letters, Function<Run.FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
-        return run.faults().stream()
-                .filter(fault -> fault.atNanos() <= end)
-                .map(fault -> new Figure.Band(
-                        seconds(fault.atNanos()),
-                        seconds(Math.min(fault.untilNanos(), end)),
-                        fault.label().equals(fault.what())
-                                ? name(fault)
-                                : TitleWords.capitalised(name(fault))))
-                .toList();
+        boolean many =
+                run.faults().stream().map(Run.FaultReport::label).distinct().count()
+                        > LANES_AT_MOST - 1;
+        List<FaultType> types =
+                run.faults().stream().map(Run.FaultReport::type).distinct().toList();
+        List<Figure.Band> bands = new ArrayList<>();
+        for (Run.FaultReport fault : run.faults()) {
+            String type =
+                    types.size() > LANES_AT_MOST && types.indexOf(fault.type()) >= LANES_AT_MOST - 1
+                            ? "other faults"
+                            : fault.type().noun();
+            String name = many || fault.label().length() > letters ? type : fault.label();
+            String label = name.equals(fault.what()) ? name : TitleWords.capitalised(name);
+            times.apply(fault)
+                    .filter(time -> time.fromNanos() <= end)
+                    .forEach(time -> bands.add(new Figure.Band(
+                            seconds(time.fromNanos()),
+                            seconds(Math.min(time.toNanos(), end)),
+                            label)));
+        }
+        return bands;
+    }
+
+    /** The time that any of these variants measures. */
+    public static Axis.Numbers measured(List<Judged> variants) {
+        long fromNanos = SimTime.NEVER;
+        long toNanos = 0;
+        for (Judged one : variants) {
+            Measuring measuring = one.dossier().load().measuring();
+            Interval window = one.variant().setup().script().isEmpty()
+                    ? measuring.window()
+                    : measuring.givenWindow();
+            fromNanos = Math.min(fromNanos, window.fromNanos());
+            toNanos = Math.max(toNanos, Math.min(window.toNanos(), endNanos(one.run())));
+        }
+        return new Axis.Numbers(
+                Axis.Numbers.TIME,
+                "s",
+                Scale.LINEAR,
+                fromNanos < toNanos ? seconds(fromNanos) : 0,
+                seconds(toNanos));
     }
 
     /** The description of a fault, or only its type if that names too many parties for a line. */
@@ -69,7 +132,11 @@ public final class OverTime {
 
     /** The bands within a stretch of time, in seconds, and cut off at its ends. */
     public static List<Figure.Band> bands(Run run, double from, double to) {
-        return bands(run).stream()
+        return within(bands(run), from, to);
+    }
+
+    private static List<Figure.Band> within(List<Figure.Band> bands, double from, double to) {
+        return bands.stream()
                 .filter(band -> band.to() > from && band.from() < to)
                 .map(band -> new Figure.Band(
                         Math.max(from, band.from()), Math.min(to, band.to()), band.label()))

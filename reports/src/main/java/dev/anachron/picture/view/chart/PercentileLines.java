@@ -2,16 +2,14 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
-import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
-
 import java.util.ArrayList;
 import java.util.List;
 
-/** Horizontal lines at the median and at p99, with their values beside the plot. */
+/** The curve of all percentiles, and the values of the median and of p99 beside the plot. */
 public final class PercentileLines {
     /** A step of a curve that is narrower than this, in nines, would not be visible. */
     private static final double NARROWEST_STEP = 0.01;
@@ -21,31 +19,16 @@ public final class PercentileLines {
 
     private PercentileLines() {}
 
-    /** A full line and a dashed one across a chart over time, and their labels. */
-    public static List<Series> across(
-            Axis.Numbers x, Quantiles quantiles, String subject, Role role, Unit unit) {
-        return List.of(
-                line(x, unit.of(quantiles.median().nanos()), role, false),
-                line(x, unit.of(quantiles.p99().nanos()), role, true),
-                labels(quantiles, subject, role, unit));
-    }
-
     /** {@code read median 8.2 ms} and {@code read p99 over 300 ms}, each at its height. */
     public static Series labels(Quantiles quantiles, String subject, Role role, Unit unit) {
         Sample median = quantiles.median();
         Sample p99 = quantiles.p99();
-        return new Series.Labels(
-                "",
-                role,
-                List.of(
-                        new Series.Label(unit.of(p99.nanos()), subject + " p99 " + p99.text()),
-                        new Series.Label(
-                                unit.of(median.nanos()), subject + " median " + median.text())));
-    }
-
-    private static Series line(Axis.Numbers x, double y, Role role, boolean dashed) {
-        return new Series.Line(
-                "", role, false, dashed, List.of(new Vertex(x.from(), y), new Vertex(x.to(), y)));
+        Series.Label typical =
+                new Series.Label(unit.of(median.nanos()), subject + " median " + median.text());
+        Series.Label tail = new Series.Label(
+                unit.of(p99.nanos()),
+                subject + (quantiles.hasP99() ? " p99 " : " max ") + p99.text());
+        return new Series.Labels("", role, List.of(tail, typical));
     }
 
     /** The steps of the milliseconds over the percentiles, up to the given one. They never fall. */

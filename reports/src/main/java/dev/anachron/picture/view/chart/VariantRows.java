@@ -10,7 +10,6 @@ import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,12 +74,8 @@ public final class VariantRows {
      * @param measured the label of the axis
      */
     public Figure figure(
-            Comparison comparison,
-            Report report,
-            int shown,
-            String measured,
-            String finding,
-            String details) {
+            Comparison comparison, Report report, int shown, String measured, String details) {
+
         List<String> names = report.variants().stream()
                 .limit(shown)
                 .map(judged -> TextWidth.brief(judged.variant().name(), LONGEST_NAME))
@@ -92,7 +87,7 @@ public final class VariantRows {
                         : "");
         long least = Math.min(leastNanos, mostNanos);
         return new Figure(
-                TitleWords.heading(subject, finding, List.of(details), ""),
+                TitleWords.heading("", subject, List.of(details), ""),
                 Durations.axis(measured, least, least, mostNanos),
                 new Axis.Lanes("", names),
                 Stream.concat(keys.values().stream(), series.stream()).toList());

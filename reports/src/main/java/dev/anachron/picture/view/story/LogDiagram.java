@@ -15,9 +15,9 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.report.Judged;
-
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,10 +84,12 @@ final class LogDiagram {
         if (tables.isEmpty()) {
             return Optional.empty();
         }
-        double panel = Math.min(
-                PANEL_AT_MOST, (StoryDiagram.WIDE - 2 * MARGIN + GAP) / tables.size() - GAP);
-        return Optional.of(new StoryDiagram(
-                new LogDiagram(tables, panel).wide(found.legend()),
+        DoubleFunction<Drawing> wide = width -> new LogDiagram(
+                        tables,
+                        Math.min(PANEL_AT_MOST, (width - 2 * MARGIN + GAP) / tables.size() - GAP))
+                .wide(found.legend(), width);
+        return Optional.of(StoryDiagram.of(
+                wide,
                 new LogDiagram(tables, StoryDiagram.NARROW - 2 * MARGIN).narrow(found.legend())));
     }
 
@@ -110,14 +112,14 @@ final class LogDiagram {
                                 Stream.of(tables.get(0).columns().get(column)), cells)));
     }
 
-    private Drawing wide(String legend) {
+    private Drawing wide(String legend, double whole) {
         int faultLines =
                 tables.stream().mapToInt(table -> faults(table).size()).max().orElse(0);
         double bottom = 0;
         for (int i = 0; i < tables.size(); i++) {
             bottom = Math.max(bottom, draw(i, MARGIN + i * (panel + GAP), 0, faultLines));
         }
-        return drawing("diagram wide", StoryDiagram.WIDE, bottom + PADDING, legend);
+        return drawing("diagram wide", whole, bottom + PADDING, legend);
     }
 
     private Drawing narrow(String legend) {

@@ -23,7 +23,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,8 +87,8 @@ final class OutageDiagram {
     }
 
     static StoryDiagram of(OutageScene scene) {
-        return new StoryDiagram(
-                new OutageDiagram(scene, StoryDiagram.WIDE).draw("diagram wide"),
+        return StoryDiagram.of(
+                width -> new OutageDiagram(scene, width).draw("diagram wide"),
                 new OutageDiagram(scene, StoryDiagram.NARROW).draw("diagram narrow"));
     }
 
@@ -185,7 +184,7 @@ final class OutageDiagram {
                 .toList();
         if (!answers.isEmpty()) {
             canvas.add(new Mark.Lines(new Style.Paint(Role.WRITE, Pen.OUTLINE), answers));
-            if (width == StoryDiagram.WIDE && y < top + LINE + step) {
+            if (width > StoryDiagram.NARROW && y < top + LINE + step) {
                 canvas.optionalText(
                         Lettering.of(14, false, Role.WRITE),
                         Anchor.START,

@@ -4,19 +4,25 @@ import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
-
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 
 /**
  * A picture of the claims of a story, in the form that textbooks use for its subject.
  *
- * @param wide for screens and slides
+ * @param wide for screens
+ * @param slide narrower, so that its labels are larger on a slide
  * @param narrow for phones
  */
-public record StoryDiagram(Drawing wide, Drawing narrow) {
+public record StoryDiagram(Drawing wide, Drawing slide, Drawing narrow) {
     public static final double WIDE = 1270;
+    public static final double SLIDE = 900;
     static final double NARROW = 358;
+
+    static StoryDiagram of(DoubleFunction<Drawing> byWidth, Drawing narrow) {
+        return new StoryDiagram(byWidth.apply(WIDE), byWidth.apply(SLIDE), narrow);
+    }
 
     /** Empty if lanes with messages show the story best. */
     public static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {

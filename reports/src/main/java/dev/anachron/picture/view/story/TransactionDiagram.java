@@ -19,7 +19,6 @@ import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.report.Judged;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,18 +45,17 @@ final class TransactionDiagram {
     /** Empty for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         return story.stream().anyMatch(TransactionClaim.OfTransaction.class::isInstance)
-                ? Optional.of(new StoryDiagram(
-                        new TransactionDiagram(judged, story).wide(),
+                ? Optional.of(StoryDiagram.of(
+                        width -> new TransactionDiagram(judged, story).wide(width),
                         new TransactionDiagram(judged, story).narrow()))
                 : Optional.empty();
     }
 
-    private Drawing wide() {
-        double side = side(StoryDiagram.WIDE - SIDE, 0);
-        double height = new Schedule(
-                        canvas, narrator, story, StoryDiagram.WIDE - (side > 0 ? SIDE + 30 : 2))
-                .draw();
-        return drawing("diagram wide", StoryDiagram.WIDE, Math.max(side, height));
+    private Drawing wide(double width) {
+        double side = side(width - SIDE, 0);
+        double height =
+                new Schedule(canvas, narrator, story, width - (side > 0 ? SIDE + 30 : 2)).draw();
+        return drawing("diagram wide", width, Math.max(side, height));
     }
 
     private Drawing narrow() {

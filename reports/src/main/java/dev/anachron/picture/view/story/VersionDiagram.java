@@ -8,7 +8,6 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.model.Role;
 import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +42,9 @@ final class VersionDiagram {
                 .toList();
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StoryDiagram(
-                        new VersionGrid(rows, nodes).wide(),
-                        new VersionGrid(rows, nodes).narrow()));
+                : Optional.of(StoryDiagram.of(
+                        width -> new VersionGrid(rows, nodes, width).wide(),
+                        new VersionGrid(rows, nodes, StoryDiagram.WIDE).narrow()));
     }
 
     /** Lanes show better how one copy lagged behind another. */

@@ -17,7 +17,6 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.story.VersionRow.Arrow;
 import dev.anachron.picture.view.story.VersionRow.Cell;
-
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -43,11 +42,11 @@ final class VersionGrid {
     private final double left;
     private final double column;
 
-    VersionGrid(List<VersionRow> rows, List<NodeId> nodes) {
+    VersionGrid(List<VersionRow> rows, List<NodeId> nodes, double width) {
         this.rows = rows;
         this.nodes = nodes;
         this.left = nodes.size() > 5 ? 470 : 580;
-        this.column = (StoryDiagram.WIDE - left) / nodes.size();
+        this.column = (width - left) / nodes.size();
     }
 
     Drawing wide() {
@@ -63,7 +62,7 @@ final class VersionGrid {
         for (int i = 0; i < rows.size(); i++) {
             wideRow(rows.get(i), HEAD + step * (i + 0.5));
         }
-        return drawing("diagram wide", StoryDiagram.WIDE, height);
+        return drawing("diagram wide", Math.rint(left + column * nodes.size()), height);
     }
 
     private void wideRow(VersionRow row, double y) {

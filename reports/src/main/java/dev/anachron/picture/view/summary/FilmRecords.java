@@ -13,8 +13,8 @@ import dev.anachron.player.HeldValues;
 import dev.anachron.player.NodeStates;
 import dev.anachron.player.Numbers;
 import dev.anachron.player.Recording;
-
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -126,6 +126,19 @@ final class FilmRecords {
 
     List<DrawnOperation> calls() {
         return calls;
+    }
+
+    /** The operations of some clients in the whole run, of which a long film has only an excerpt. */
+    List<DrawnOperation> allOf(Collection<String> clients) {
+        return recording.history().operations().stream()
+                .filter(one -> clients.contains(one.client().owner().name()))
+                .map(one -> new DrawnOperation(
+                        one,
+                        names.indexOf(one.client().owner().name()),
+                        NONE,
+                        Math.min(one.returnedNanos(), film.endNanos()),
+                        recording.mark(one)))
+                .toList();
     }
 
     Optional<DrawnOperation> call(int id) {

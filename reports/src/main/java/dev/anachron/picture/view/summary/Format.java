@@ -2,8 +2,8 @@ package dev.anachron.picture.view.summary;
 
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.SummaryPicture.Caption;
-
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 record Format(double width, double step, double half, double gap) {
     static final Format WIDE = new Format(1270, 47, 12, 26);
 
+    static final Format SLIDE = new Format(StoryDiagram.SLIDE, 47, 12, 26);
     static final Format NARROW = new Format(358, 36, 11, 6);
 
     boolean narrow() {

@@ -8,9 +8,9 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.Highlights;
-
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -126,9 +126,7 @@ final class Strip {
 
     private List<DrawnOperation> drawMarks(double bottom) {
         ruler.drawLine(bottom);
-        List<DrawnOperation> own = records.calls().stream()
-                .filter(call -> clients.contains(owner(call)))
-                .toList();
+        List<DrawnOperation> own = records.allOf(Set.copyOf(clients));
         List<DrawnOperation> good =
                 own.stream().filter(one -> one.ok() && !wrong(one)).toList();
         ruler.drawMarks(Styles.ANSWERS, good, bottom - TALL / 4);

@@ -8,7 +8,6 @@ import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Recording;
-
 import java.util.List;
 
 /**
@@ -48,7 +47,11 @@ public record SummaryPicture(
         if (!keyEvents.isEmpty()) {
             LanePicture lanes = new LanePicture(records, keyEvents);
             return rendered(
-                    lanes.draw(Format.WIDE), lanes.draw(Format.NARROW), bare, lanes.captions());
+                    lanes.draw(Format.WIDE),
+                    lanes.draw(Format.SLIDE),
+                    lanes.draw(Format.NARROW),
+                    bare,
+                    lanes.captions());
         }
         return records.calls().isEmpty() && records.film().reigns().isEmpty()
                 ? new SummaryPicture("", "", bare, List.of(), Drawing.NONE)
@@ -61,15 +64,20 @@ public record SummaryPicture(
         FilmRecords records = new FilmRecords(recording);
         return rendered(
                 diagram.wide(),
+                diagram.slide(),
                 diagram.narrow(),
                 bare(records, subject, records.calls(subject), asked),
                 List.of());
     }
 
     private static SummaryPicture rendered(
-            Drawing wide, Drawing narrow, String bare, List<Caption> captions) {
+            Drawing wide, Drawing slide, Drawing narrow, String bare, List<Caption> captions) {
         return new SummaryPicture(
-                Svg.render(wide.untitled()), Svg.render(narrow.untitled()), bare, captions, wide);
+                Svg.render(wide.untitled()),
+                Svg.render(narrow.untitled()),
+                bare,
+                captions,
+                slide.omitted().size() > wide.omitted().size() ? wide : slide);
     }
 
     private static String bare(

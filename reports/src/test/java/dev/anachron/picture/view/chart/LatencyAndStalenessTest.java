@@ -140,10 +140,10 @@ class LatencyAndStalenessTest {
     @Test
     void aPercentileAmongTimeOutsIsOverTheTimeOut() {
         Figure figure = new LatencyChart().draw(outage(HUNDRED_PER_SECOND));
-        assertThat(figure.title()).isEqualTo("c1 had an outage of 4.0 s during the fault");
+        assertThat(figure.title()).isEqualTo("Latency over time · cut-off");
         assertThat(figure.text())
-                .contains("points \"read timed out\" read cross\n  2 400 !\n")
-                .contains("line read\n  0 2\n  10 2\nline read dashed\n  0 400\n  10 400\n")
+                .contains("points \"read unanswered\" read cross\n  2 400 !\n")
+                .doesNotContain("line read")
                 .contains("400 \"read p99 over 400 ms\"", "2 \"read median 2 ms\"");
     }
 
@@ -153,7 +153,6 @@ class LatencyAndStalenessTest {
         Judged judged = outage(HUNDRED_PER_SECOND);
         assertThat(reads(judged).skipped()).isEqualTo(390);
         assertThat(new LatencyDistributionChart().draw(judged).text())
-                .startsWith("title: 1.6% of reads timed out, or 36% counting those never sent\n")
                 .contains("steps \"reads if clients had kept sending\" read dashed\n");
     }
 
@@ -207,18 +206,17 @@ class LatencyAndStalenessTest {
     }
 
     @Test
-    void variantsAreComparedByTimeOutsAndThenByMedians() {
+    void variantsAreComparedInLabelledRows() {
         LatencyComparison comparison = new LatencyComparison();
         Judged near = steady("near", 1);
         Judged far = steady("far", 150);
         assertThat(comparison.draw(SampleRuns.report(near, far)).map(Figure::title))
-                .contains("The read median is 1 ms in near and 150 ms in far");
+                .contains("Latency by variant");
         assertThat(comparison
                         .draw(SampleRuns.report(near, far, outage(HUNDRED_PER_SECOND)))
                         .orElseThrow()
                         .text())
-                .startsWith("title: Over 1% of reads timed out only in cut-off\n")
-                .contains("2 \"median 2 ms, p99 over 400 ms; 10 timed out\"");
+                .contains("2 \"read: median 2 ms, p99 over 400 ms; 10 timed out\"");
         assertThat(comparison.draw(SampleRuns.report(near))).isEmpty();
     }
 
@@ -226,7 +224,7 @@ class LatencyAndStalenessTest {
     @Test
     void everyChartGivesThePercentilesOfTheStaleReads() {
         assertThat(SampleStaleness.small().text())
-                .startsWith("title: 1 read was stale, 1.5 s out of date\n")
+                .startsWith("title: 1 of 3 reads were stale, by up to 1.5 s\n")
                 .contains("points \"stale read\" violation diamond\n  4 1.5 !\n");
         assertThat(SampleStaleness.smallDistribution().text())
                 .endsWith("steps violation\n  0 33.333333\n  1500 0\n");
@@ -234,8 +232,8 @@ class LatencyAndStalenessTest {
                                 SampleRuns.report(steady("weak", 1), outage(new Pace.Scripted())))
                         .orElseThrow()
                         .text())
-                .startsWith("title: Reads were stale only in weak, by up to 1.5 s\n")
-                .contains("33% stale: median 1.5 s, p99 1.5 s", "never stale; 10 timed out");
+                .startsWith("title: Staleness by variant\n")
+                .contains("33% stale: median 1.5 s, p99 1.5 s", " stale; 10 timed out");
         String median = SampleStaleness.busyDistribution().guides().get(0).label();
         assertThat(median).startsWith("stale reads: median");
         assertThat(SampleStaleness.busy().text()).contains(median);
@@ -251,7 +249,7 @@ class LatencyAndStalenessTest {
                         .draw(SampleRuns.report(strong, bounded, eventual))
                         .orElseThrow()
                         .text())
-                .startsWith("title: Fastest: eventual, 1 ms, up to 4 s stale. Slowest: bounded,")
+                .startsWith("title: Latency against staleness")
                 .contains("symlog -0.5 .. 5000", "points first cross\n  400 0\n");
         assertThat(comparison.draw(SampleRuns.report(strong, eventual)))
                 .as("two variants are no picture")

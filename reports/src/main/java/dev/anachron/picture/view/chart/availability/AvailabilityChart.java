@@ -11,12 +11,11 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
-import dev.anachron.picture.view.chart.OutageTitle;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
-
+import dev.anachron.report.LoadNotices;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,8 +81,9 @@ public final class AvailabilityChart extends AbstractChart implements Chart {
         String worst = told(least, windows, percent);
         List<String> writes = WriteOutage.longest(judged.dossier()).map(WriteOutage::text).stream()
                 .toList();
-        return OutageTitle.of(judged)
-                .filter(outage -> least < 100)
+        return judged.shown()
+                .filter(one -> LoadNotices.OF_AVAILABILITY.contains(one.checker()))
+                .map(one -> one.verdict().reason())
                 .map(outage -> TitleWords.heading(
                         title(judged) + ": " + worst,
                         outage,

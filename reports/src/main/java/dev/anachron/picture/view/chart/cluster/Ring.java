@@ -2,7 +2,6 @@ package dev.anachron.picture.view.chart.cluster;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Series.Vertex;
-
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -18,7 +17,7 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
     /** The width and height of a node. */
     static final Vertex NODE = new Vertex(126, 46);
 
-    static final Vertex CLIENT = new Vertex(46, 26);
+    static final Vertex CLIENT = new Vertex(64, 26);
 
     /**
      * The distances of the nodes from the middle that are tried if there are clients outside; the

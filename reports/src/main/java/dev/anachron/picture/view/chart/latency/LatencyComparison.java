@@ -1,10 +1,8 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Digits;
-import dev.anachron.base.Enumerations;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
-import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
@@ -15,26 +13,15 @@ import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The median and p99 of each kind of operation in each variant. */
 public final class LatencyComparison extends AbstractChart implements Comparison {
-    /** Latencies that differ by a smaller factor are about the same. */
-    static final double DIFFERENT = 1.25;
-
-    /** A title names at most this many variants in a list. */
-    private static final int NAMED = 3;
 
     /** The operations of one kind in a variant. */
-    private record Row(int lane, String variant, RequestAccount latencies) {}
-
-    /** The factor between the slowest and the fastest variant, and the finding about it. */
-    private record Difference(double factor, String text) {}
+    private record Row(int lane, RequestAccount latencies) {}
 
     public LatencyComparison() {
         super(
@@ -55,7 +42,7 @@ public final class LatencyComparison extends AbstractChart implements Comparison
                 break;
             }
             for (RequestAccount one : kinds) {
-                rows.add(new Row(lanes, judged.variant().name(), one));
+                rows.add(new Row(lanes, one));
             }
             lanes++;
         }
@@ -71,16 +58,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
             double offset = kinds.indexOf(row.latencies.kind()) - (kinds.size() - 1) / 2.0;
             add(chart, row.lane + offset * gap, row.latencies);
         }
-        List<Judged> shown = report.variants().subList(0, lanes);
-        List<String> findings = findings(
-                rows, kinds, ExpectedLatency.of(report).flatMap(one -> one.comparison(shown)));
-        return Optional.of(chart.figure(
-                this,
-                report,
-                lanes,
-                "latency",
-                findings.get(0),
-                findings.size() > 1 ? findings.get(1) + "." : ""));
+
+        return Optional.of(chart.figure(this, report, lanes, "latency", ""));
     }
 
     private static List<OperationKind> kinds(List<Row> rows, List<RequestAccount> more) {
@@ -109,87 +88,6 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         if (!one.refused().isEmpty()) {
             parts.add(Digits.grouped(one.refused().size()) + " failed");
         }
-        chart.label(y, role, String.join("; ", parts));
-    }
-
-    /** At least one, the expected number and then the gravest first. */
-    private static List<String> findings(
-            List<Row> all, List<OperationKind> kinds, Optional<String> expected) {
-        List<List<Row>> byKind = kinds.stream()
-                .map(kind -> all.stream()
-                        .filter(row -> row.latencies.kind() == kind && row.latencies.measured())
-                        .toList())
-                .filter(rows -> !rows.isEmpty())
-                .toList();
-        List<String> findings = new ArrayList<>();
-        expected.ifPresent(findings::add);
-        byKind.stream()
-                .filter(rows ->
-                        rows.stream().anyMatch(row -> row.latencies.sent().p99().over()))
-                .sorted(Comparator.comparing(rows -> unanswered(rows) == rows.size()))
-                .findFirst()
-                .ifPresent(rows -> findings.add(outages(rows)));
-        if (expected.isEmpty()) {
-            greatestDifference(byKind).ifPresent(one -> findings.add(one.text));
-        }
-        if (findings.isEmpty()) {
-            findings.add("The median is about the same in every variant");
-        }
-        return findings;
-    }
-
-    /** Medians are steadier, so the p99 is preferred only if it differs twice as much. */
-    private static Optional<Difference> greatestDifference(List<List<Row>> byKind) {
-        Optional<Difference> median = difference(byKind, "median", Quantiles::median);
-        return difference(byKind, "p99", Quantiles::p99)
-                .filter(tail -> median.isEmpty() || tail.factor > 2 * median.get().factor)
-                .or(() -> median);
-    }
-
-    /** The number of variants whose p99 falls among the operations without an answer. */
-    private static long unanswered(List<Row> rows) {
-        return rows.stream().filter(row -> row.latencies.sent().p99().over()).count();
-    }
-
-    private static String outages(List<Row> rows) {
-        List<String> hit = new ArrayList<>();
-        List<String> spared = new ArrayList<>();
-        rows.forEach(row -> (row.latencies.sent().p99().over() ? hit : spared).add(row.variant));
-        String what = "Over 1% of " + rows.get(0).latencies.kind().plural() + " "
-                + RequestAccount.fate(rows.stream().map(Row::latencies));
-        if (hit.size() <= NAMED && hit.size() <= spared.size()) {
-            return what + " only in " + Enumerations.all(hit);
-        }
-        if (spared.size() <= NAMED) {
-            return what + " in every variant"
-                    + (spared.isEmpty() ? "" : " except " + Enumerations.all(spared));
-        }
-        return what + " in " + hit.size() + " of " + rows.size() + " variants";
-    }
-
-    /** The fastest and the slowest variant, for the kind in which they differ most. */
-    private static Optional<Difference> difference(
-            List<List<Row>> byKind, String name, Function<Quantiles, Sample> which) {
-        Comparator<Row> bySpeed = Comparator.comparingLong(
-                row -> which.apply(row.latencies.sent()).nanos());
-        Difference finding = null;
-        double greatest = DIFFERENT;
-        for (List<Row> rows : byKind) {
-            Row fastest = Collections.min(rows, bySpeed);
-            Row slowest = Collections.max(rows, bySpeed);
-            Sample fast = which.apply(fastest.latencies.sent());
-            Sample slow = which.apply(slowest.latencies.sent());
-            double factor = slow.nanos() / (double) Math.max(1, fast.nanos());
-            if (factor > greatest) {
-                greatest = factor;
-                finding = new Difference(
-                        factor,
-                        "The " + fastest.latencies.kind().noun() + " " + name + " is "
-                                + fast.text() + " in " + fastest.variant + " and " + slow.text()
-                                + " in "
-                                + slowest.variant);
-            }
-        }
-        return Optional.ofNullable(finding);
+        chart.label(y, role, one.kind().noun() + ": " + String.join("; ", parts));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
@@ -16,7 +17,6 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,15 +41,15 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
         List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
         List<Series> series = new ArrayList<>();
         kinds.stream().filter(RequestAccount::measured).forEach(one -> add(series, one));
-        LatencyFindings findings = new LatencyFindings(judged, kinds);
+
         return new Figure(
-                findingHeading(
+                heading(
                         judged,
-                        findings.distribution(),
-                        findings.details(),
+                        Waits::isLatency,
+                        new LatencyDetails(judged, kinds).details(),
                         series.isEmpty() ? "no operation returned" : ""),
                 new Axis.Numbers("percentile of operations", "", Scale.NINES, 0, LAST_PERCENTILE),
-                LatencyChart.axis(kinds, judged.run()),
+                LatencyMarks.axis(List.of(judged)),
                 series,
                 List.of(),
                 series.isEmpty()

@@ -1,6 +1,8 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Digits;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
@@ -19,9 +21,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
-
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -71,14 +69,15 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
 
     @Override
     public Optional<Figure> draw(Report report) {
-        Optional<ExpectedLatency> subject = ExpectedLatency.of(report);
+        boolean tail = OperationLatency.named(report.summary().subject())
+                .map(OperationLatency::percentile)
+                .filter(one -> one.perMille() > Percentile.P50.perMille())
+                .isPresent();
         // If no typical operation got an answer, the slowest answers come nearest to one.
-        return subject.filter(ExpectedLatency::isTail).isPresent()
-                ? draw(report, subject, true)
-                : draw(report, subject, false).or(() -> draw(report, subject, true));
+        return tail ? draw(report, true) : draw(report, false).or(() -> draw(report, true));
     }
 
-    private Optional<Figure> draw(Report report, Optional<ExpectedLatency> subject, boolean tail) {
+    private Optional<Figure> draw(Report report, boolean tail) {
         List<Row> rows = new ArrayList<>();
         int variants = 0;
         for (Judged judged : report.variants()) {
@@ -122,12 +121,15 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 .toList();
         return Optional.of(new Figure(
                 TitleWords.heading(
+                        "",
                         title()
                                 + (variants < report.variants().size()
                                         ? ", for the first " + variants + " variants"
                                         : ""),
-                        finding(rows, asked(rows, subject), tail),
-                        List.of(),
+                        List.of(
+                                tail
+                                        ? "The slowest hundredth of the operations."
+                                        : "Typical operations."),
                         ""),
                 new Axis.Numbers(
                         "latency", unit.text(), Scale.LINEAR, 0, unit.of(Math.round(longest))),
@@ -196,44 +198,6 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 .filter(row ->
                         row.total() > 0 || groups.getOrDefault(row, List.of()).isEmpty())
                 .toList();
-    }
-
-    /** The bars of the kind that the scenario is about; all bars if there are none. */
-    private static List<Row> asked(List<Row> rows, Optional<ExpectedLatency> subject) {
-        List<Row> bars = rows.stream().filter(row -> row.total() > 0).toList();
-        List<Row> asked = bars.stream()
-                .filter(row -> subject.filter(one -> one.covers(row.kind)).isPresent())
-                .toList();
-        return asked.isEmpty() ? bars : asked;
-    }
-
-    /** The part in which two variants differ most; or, if they are alike, the longest part of the slowest kind. */
-    private static String finding(List<Row> rows, List<Row> asked, boolean tail) {
-        UnaryOperator<Row> fastest = row -> asked.stream()
-                .filter(other -> other.kind == row.kind)
-                .min(Comparator.comparingDouble(Row::total))
-                .orElseThrow();
-        Row slow = Collections.max(
-                asked,
-                Comparator.comparingDouble(
-                                (Row row) -> row.total() - fastest.apply(row).total())
-                        .thenComparingDouble(Row::total));
-        Row fast = fastest.apply(slow);
-        boolean differ = slow.total() > LatencyComparison.DIFFERENT * fast.total();
-        ToDoubleFunction<Kind> more = kind -> slow.nanos(kind) - (differ ? fast.nanos(kind) : 0);
-        Kind most = Collections.max(List.of(Kind.values()), Comparator.comparingDouble(more));
-        String answered = slow.omitted.isEmpty() && fast.omitted.isEmpty() ? "" : "answered ";
-        boolean everywhere =
-                rows.stream().allMatch(row -> row.kind != slow.kind || row.total() > 0);
-        return (tail
-                        ? "The slowest 1% of " + answered + slow.kind.plural() + " spend "
-                        : "A typical " + slow.kind.noun() + " spends ")
-                + Durations.text(Math.round(more.applyAsDouble(most)))
-                + (differ
-                        ? " more on " + words(most) + " in " + slow.variant + " than in "
-                                + fast.variant
-                        : " of " + Durations.text(Math.round(slow.total())) + " on " + words(most)
-                                + (everywhere ? "" : " in " + slow.variant));
     }
 
     private static String words(Kind kind) {

@@ -8,7 +8,6 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -54,17 +53,12 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
         return Digits.grouped(unanswered.size()) + " " + fate;
     }
 
-    /** The title of a chart. */
+    /** {@code 0 of 214 reads were stale}. */
     String finding() {
-        if (reads == 0) {
-            return "There are no reads to measure";
-        }
-        if (!anyStale()) {
-            return "No read was stale" + (unanswered.isEmpty() ? "" : ", but " + missing());
-        }
-        return Counts.grouped(stale.count(), "read")
-                + (stale.count() == 1 ? " was stale, " : " were stale, up to ")
-                + stale.max().text() + " out of date";
+        return reads == 0
+                ? "There are no reads to measure"
+                : share() + " reads were stale"
+                        + (anyStale() ? ", by up to " + stale.max().text() : "");
     }
 
     /** The sentences for subtitle and caption. */
@@ -73,7 +67,6 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
             return List.of();
         }
         return List.of(
-                share() + " reads were stale.",
                 unanswered.isEmpty()
                         ? ""
                         : Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");

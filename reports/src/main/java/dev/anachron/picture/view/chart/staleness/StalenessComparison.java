@@ -10,9 +10,6 @@ import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -59,29 +56,15 @@ public final class StalenessComparison extends AbstractChart implements Comparis
                 report,
                 rows.size(),
                 StaleShare.AXIS,
-                finding(stale, rows.size()),
                 "Median and p99 are those of the stale reads."));
     }
 
     private static String label(StaleShare share) {
         String missing = share.unanswered().isEmpty() ? "" : "; " + share.missing();
         if (!share.anyStale()) {
-            return (share.reads() == 0 ? share.notice() : "never stale") + missing;
+            return (share.reads() == 0 ? share.notice() : share.share() + " stale") + missing;
         }
         return TitleWords.percent(share.percent()) + " stale: median "
                 + share.stale().median().text() + ", p99 " + share.stale().p99().text() + missing;
-    }
-
-    private static String finding(List<Row> stale, int variants) {
-        Row worst = Collections.max(
-                stale, Comparator.comparingLong(row -> row.share.stale().max().nanos()));
-        String most = "by up to " + worst.share.stale().max().text();
-        if (stale.size() == 1) {
-            return "Reads were stale only in " + worst.variant + ", " + most;
-        }
-        String where = stale.size() == variants
-                ? "every variant"
-                : stale.size() + " of " + variants + " variants";
-        return "Reads were stale in " + where + ", " + most + " in " + worst.variant;
     }
 }

@@ -14,13 +14,10 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-import dev.anachron.scenario.Expectation;
-
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -50,7 +47,7 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<Place> places = asked(report) ? places(report) : List.of();
+        List<Place> places = places(report);
         if (places.size() < FEWEST || places.stream().allMatch(place -> place.staleMillis() == 0)) {
             return Optional.empty();
         }
@@ -65,26 +62,14 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
                 + ".";
         return Optional.of(new Figure(
                 new Figure.Heading(
-                        finding(places),
-                        title() + ". Diamonds are medians; lines end at p99.",
+                        title(),
+                        "Diamonds are medians; lines end at p99.",
                         alt,
                         "",
                         new Figure.Note("A cross marks a p99 without an answer.")),
                 latency(places),
                 staleness(places),
                 series));
-    }
-
-    /** Whether the report is about both. */
-    private static boolean asked(Report report) {
-        return expects(report, "latency.read.") && expects(report, "stale");
-    }
-
-    private static boolean expects(Report report, String family) {
-        return report.variants().stream()
-                .flatMap(judged -> judged.variant().expectations().stream())
-                .map(Expectation::subject)
-                .anyMatch(subject -> subject.startsWith(family));
     }
 
     private static List<Place> places(Report report) {
@@ -95,7 +80,7 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
                     .filter(RequestAccount::measured)
                     .map(RequestAccount::sent);
             FailureCount failures = FailureCount.of(judged.dossier(), true, "");
-            double stale = judged.measure("staleness.max");
+            double stale = Findings.number(judged, "staleness.max");
             if (reads.isPresent() && reads.get().median().nanos() > 0) {
                 places.add(new Place(
                         judged.variant().name()
@@ -131,14 +116,6 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
                 Scale.SYMLOG,
                 -0.5,
                 Durations.tickAbove(Math.max(8, most)));
-    }
-
-    /** The fastest and the slowest variant, with their staleness. */
-    private static String finding(List<Place> places) {
-        Comparator<Place> bySpeed =
-                Comparator.comparingLong(place -> place.median().nanos());
-        return "Fastest: " + told(Collections.min(places, bySpeed)) + ". Slowest: "
-                + told(Collections.max(places, bySpeed));
     }
 
     private static String told(Place place) {

@@ -3,7 +3,6 @@ package dev.anachron.picture.view.chart.staleness;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Report;
-
 import java.util.Optional;
 
 /** The staleness chart with made-up measurements. */
@@ -11,7 +10,7 @@ public final class SampleStaleness {
     private SampleStaleness() {}
 
     public static Figure busy() {
-        return new StalenessChart().draw(SampleRuns.busy(), SampleRuns.busyStaleness());
+        return new StalenessChart().draw(SampleRuns.busy());
     }
 
     public static Figure busyDistribution() {
@@ -24,7 +23,7 @@ public final class SampleStaleness {
     }
 
     public static Figure small() {
-        return new StalenessChart().draw(SampleRuns.small(), SampleRuns.smallStaleness());
+        return new StalenessChart().draw(SampleRuns.small());
     }
 
     /** The comparison of variants, of which only the first has the stale read of the small run. */

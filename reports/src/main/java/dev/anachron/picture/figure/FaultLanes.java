@@ -1,0 +1,85 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+import java.util.List;
+/** A thin lane above the plot for each label of a figure's bands, with a bar for each of them. */
+record FaultLanes(Figure figure, double width) {
+    private static final Lettering LOOK = Lettering.plain(12, false);
+    private static final double LINE = 13;
+    private static final double BAR = 4;
+    private static final double GAP = 4;
+
+    /** More bands would shade the whole plot, and their labels would cross. */
+    private static final int FEW = 3;
+
+    /** Whether bands are too many or too short for labels of their own. */
+    boolean areNeeded() {
+        return figure.bands().size() > FEW
+                || labels().size() < figure.bands().size()
+                || figure.bands().stream()
+                        .anyMatch(band -> band.to() > band.from()
+                                && width
+                                                * (figure.x().fraction(band.to())
+                                                        - figure.x().fraction(band.from()))
+                                        < 2 * BAR);
+    }
+
+    List<Figure.Band> shaded() {
+        return figure.bands().size() > FEW && labels().size() > 1 ? List.of() : figure.bands();
+    }
+
+    private List<String> labels() {
+        return figure.bands().stream().map(Figure.Band::label).distinct().toList();
+    }
+
+    private List<String> lines(String label) {
+        return TextWidth.lines(label, LOOK, width, labels().size() > 2 ? 1 : 2);
+    }
+
+    double height() {
+        return labels().stream()
+                .mapToDouble(label -> lines(label).size() * LINE + BAR + GAP)
+                .sum();
+    }
+
+    void draw(Box plot, Canvas canvas) {
+        Place place = new Place(figure, plot);
+        double y = plot.y() - height();
+        for (String label : labels()) {
+            List<Box> bands = figure.bands().stream()
+                    .filter(band -> band.label().equals(label))
+                    .map(band -> place.band(band.from(), band.to()))
+                    .toList();
+            double x = Math.min(
+                    bands.get(0).x(),
+                    plot.right()
+                            - lines(label).stream()
+                                    .mapToDouble(LOOK::width)
+                                    .max()
+                                    .orElse(0));
+            for (String line : lines(label)) {
+                y += LINE;
+                canvas.text(LOOK, Anchor.START, x, y - 3, line);
+            }
+            double top = y;
+            canvas.line(
+                    new Style.Paint(Role.GRID, Pen.THIN),
+                    Segment.level(plot.x(), plot.right(), top + BAR / 2));
+            canvas.add(new Mark.Boxes(
+                    new Style.Paint(Role.PLAIN, Pen.FULL),
+                    bands.stream()
+                            .map(band -> new Box(band.x(), top, Math.max(1.5, band.width()), BAR))
+                            .toList()));
+            y += BAR + GAP;
+        }
+    }
+}

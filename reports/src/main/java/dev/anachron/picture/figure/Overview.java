@@ -1,0 +1,37 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.model.Drawing;
+import java.util.List;
+
+/**
+ * Latency above staleness, in columns that share their axes.
+ *
+ * @param note what is left out; often empty
+ * @param first whether a page shows it before the picture of the story, since nothing broke
+ */
+public record Overview(String title, String note, List<Column> columns, boolean first) {
+    /** For a run without requests, or a page of an earlier version. */
+    public static final Overview NONE = new Overview("", "", List.of(), false);
+
+    /** @param figures from top to bottom; their titles are their captions */
+    public record Column(String name, List<Figure> figures) {}
+
+    /** The picture in the format of a slide, with the name of its run in a corner. */
+    public Drawing drawing(String source) {
+        return new OverviewLayout(this, FigureLayout.WIDTH).drawing(source);
+    }
+
+    /** For a page, which has the title and the note as text. */
+    public Overview untitled() {
+        return new Overview("", "", columns, first);
+    }
+
+    /** A narrow picture of each column, for a phone. */
+    public List<Drawing> stacked() {
+        return columns.stream()
+                .map(one -> new OverviewLayout(
+                                new Overview("", "", List.of(one), first), OverviewLayout.PHONE)
+                        .drawing(""))
+                .toList();
+    }
+}

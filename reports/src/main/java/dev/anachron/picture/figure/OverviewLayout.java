@@ -1,0 +1,153 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.figure.Overview.Column;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Mark.Plot.Tick;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Style;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+/** Places the figures of an {@link Overview} under one title and one legend. */
+final class OverviewLayout {
+    static final double PHONE = 400;
+    private static final double HEIGHT = 540;
+    private static final double MARGIN = 14;
+    private static final double LEFT = 84;
+    private static final double GAP = 22;
+    private static final double UNDER_PLOTS = 44;
+    private static final Lettering TITLE = Lettering.plain(21, true);
+    private static final Lettering NAME = Lettering.plain(15, true);
+    private static final Lettering BODY = Lettering.plain(13, false);
+
+    private final Overview overview;
+    private final List<Column> columns;
+    private final double width;
+    private final double columnWidth;
+    private final Canvas canvas = new Canvas();
+
+    OverviewLayout(Overview overview, double width) {
+        this.overview = overview;
+        this.columns = overview.columns();
+        this.width = width;
+        this.columnWidth = Math.floor((width - LEFT) / columns.size() - GAP);
+    }
+
+    Drawing drawing(String source) {
+        double y = lines(overview.title(), TITLE, MARGIN, 4, width - 2 * MARGIN);
+        y = legend(lines(overview.note(), BODY, MARGIN, y, width - 2 * MARGIN));
+        y = captions(Column::name, NAME, y + 2) + 4;
+        y += columns.stream()
+                .mapToDouble(one -> new FaultLanes(one.figures().get(0), columnWidth).height())
+                .max()
+                .orElse(0);
+        int rows = columns.get(0).figures().size();
+        double bottom = HEIGHT - UNDER_PLOTS;
+        // Without a stale read, the lower axis has only its zero, and needs little height.
+        double upper = rows == 1
+                ? 1
+                : columns.get(0).figures().get(1).y() instanceof Axis.Ticked ? 0.75 : 0.48;
+        double middle = Math.rint(y + upper * (bottom - y));
+        row(0, y, middle, rows == 1);
+        if (rows > 1) {
+            row(
+                    1,
+                    captions(one -> one.figures().get(1).title(), BODY, middle + 6) + 6,
+                    bottom,
+                    true);
+        }
+        canvas.text(Lettering.muted(13), Anchor.END, width - GAP, HEIGHT - 6, "time (s)");
+        canvas.optionalText(Lettering.muted(12), Anchor.START, MARGIN, HEIGHT - 6, source);
+        String alt = columns.stream()
+                .map(one -> (one.name() + " " + one.figures().get(rows - 1).title()).strip())
+                .collect(Collectors.joining("; ", "Latency and staleness over time. ", ""));
+        return canvas.drawing(new Style.Classes("figure"), width, HEIGHT, overview.title(), alt);
+    }
+
+    private double left(int column) {
+        return LEFT + column * (columnWidth + GAP);
+    }
+
+    /** Writes a text for each column, and returns where the longest ends. */
+    private double captions(Function<Column, String> text, Lettering look, double top) {
+        return IntStream.range(0, columns.size())
+                .mapToDouble(i -> lines(
+                        text.apply(columns.get(i)), look, left(i), top, columnWidth + GAP / 2))
+                .max()
+                .orElse(top);
+    }
+
+    private double lines(String words, Lettering look, double x, double top, double room) {
+        double y = top;
+        for (String line :
+                words.isEmpty() ? List.<String>of() : TextWidth.lines(words, look, room, 3)) {
+            y += look.size() + 3;
+            canvas.text(look, Anchor.START, x, y, line);
+        }
+        return y;
+    }
+
+    private double legend(double top) {
+        Map<String, Series> keys = new LinkedHashMap<>();
+        columns.stream()
+                .flatMap(one -> one.figures().stream())
+                .flatMap(one -> one.legend().stream())
+                .forEach(one -> keys.putIfAbsent(one.name(), one));
+        double x = MARGIN;
+        double y = top + 22;
+        for (Series series : keys.values()) {
+            String name = TextWidth.cut(series.name(), BODY, width - LEFT);
+            double room = 34 + BODY.width(name);
+            if (x + room > width) {
+                x = MARGIN;
+                y += 17;
+            }
+            canvas.add(MarkLayout.key(series, new Position(x + 10, y - 5)));
+            canvas.text(BODY, Anchor.START, x + 22, y, name);
+            x += room;
+        }
+        return y + 4;
+    }
+
+    /** Only the outer plots label their ticks, since all have the same. */
+    private void row(int row, double top, double bottom, boolean last) {
+        for (int i = 0; i < columns.size(); i++) {
+            Figure figure = columns.get(i).figures().get(row);
+            Box area = new Box(left(i), top, columnWidth, Math.max(GAP, bottom - top));
+            FaultLanes lanes = new FaultLanes(figure, columnWidth);
+            if (row == 0) {
+                lanes.draw(area, canvas);
+            }
+            Mark.Plot plot = FigureLayout.plot(new Place(figure, area), lanes.shaded(), canvas);
+            String unit = " " + ((Axis.Numbers) figure.y().withUsualTicks()).unit();
+            canvas.add(new Mark.Plot(
+                    area,
+                    labelled(plot.xTicks(), last, ""),
+                    labelled(plot.yTicks(), i == 0, unit),
+                    plot.bands(),
+                    plot.marks(),
+                    null));
+        }
+        canvas.text(
+                Lettering.plain(13, true),
+                Anchor.START,
+                4,
+                top - 10,
+                row == 0 ? "latency" : "staleness");
+    }
+
+    private static List<Tick> labelled(List<Tick> ticks, boolean shown, String unit) {
+        return ticks.stream()
+                .map(tick -> new Tick(tick.at(), shown ? tick.label() + unit : ""))
+                .toList();
+    }
+}

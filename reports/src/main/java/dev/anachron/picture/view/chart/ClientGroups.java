@@ -1,0 +1,43 @@
+package dev.anachron.picture.view.chart;
+
+import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.picture.model.Role;
+import dev.anachron.report.GroupNumbers;
+import dev.anachron.report.Judged;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+/** The client groups that a chart tells apart, by their names; the empty name means all clients. */
+public record ClientGroups(List<String> names) {
+    private static final List<Role> COLOURS =
+            List.of(Role.READ, Role.WRITE, Role.FOURTH, Role.FIRST, Role.FIFTH, Role.THIRD);
+
+    /** The groups of the table, or else the regions, or else all clients together. Readers come first, and get the colour of reads. */
+    public static ClientGroups of(List<Judged> variants) {
+        return new ClientGroups(Stream.<Function<Judged, List<String>>>of(
+                        GroupNumbers::groups, GroupNumbers::regions)
+                .map(names -> variants.stream()
+                        .flatMap(one -> names.apply(one).stream())
+                        .distinct()
+                        .toList())
+                .filter(names ->
+                        names.size() > 1 && names.size() <= COLOURS.size() && !names.contains(""))
+                .findFirst()
+                .orElse(List.of(""))
+                .stream()
+                .sorted(Comparator.comparing(name ->
+                        RequestAccount.of(variants.get(0).dossier(), true, name).offered() == 0))
+                .toList());
+    }
+
+    /** Colours tell groups apart. With only one group they are free for this usual meaning. */
+    public Role colour(String group, Role usual) {
+        return names.size() == 1 ? usual : COLOURS.get(names.indexOf(group) % COLOURS.size());
+    }
+
+    /** {@code tokyo: read}, or only the words if there is one group. */
+    public String label(String group, String words) {
+        return names.size() == 1 ? words : group + ": " + words;
+    }
+}

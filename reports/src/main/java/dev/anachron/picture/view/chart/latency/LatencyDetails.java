@@ -1,0 +1,65 @@
+package dev.anachron.picture.view.chart.latency;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
+import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.Judged;
+import dev.anachron.report.LoadNotices;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The subtitle and caption of the latency charts of one variant. */
+record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
+    /** The operations that were counted, and what waiting clients left out. */
+    List<String> details() {
+        if (kinds.isEmpty()) {
+            return List.of();
+        }
+        List<String> troubles = new ArrayList<>();
+        add(troubles, RequestAccount::timedOut, " timed out");
+        add(troubles, RequestAccount::abandoned, " got no answer");
+        add(troubles, RequestAccount::refused, " failed");
+        List<String> counts = kinds.stream()
+                .map(one -> Counts.grouped(one.sent().count(), one.kind().noun()))
+                .toList();
+        return List.of(
+                Enumerations.all(counts)
+                        + LoadNotices.window(judged).map(time -> " " + time).orElse("")
+                        + (troubles.isEmpty()
+                                ? ", all answered."
+                                : ", of which " + Enumerations.all(troubles) + "."),
+                omission());
+    }
+
+    private void add(
+            List<String> troubles, Function<RequestAccount, List<Operation>> which, String verb) {
+        long count = kinds.stream().mapToLong(one -> which.apply(one).size()).sum();
+        if (count > 0) {
+            troubles.add(Digits.grouped(count) + verb);
+        }
+    }
+
+    private String omission() {
+        List<RequestAccount> hidden =
+                kinds.stream().filter(RequestAccount::omissionMatters).toList();
+        if (hidden.isEmpty()) {
+            return "";
+        }
+        List<String> counts = hidden.stream()
+                .map(one -> Counts.grouped(one.skipped(), one.kind().noun()))
+                .toList();
+        List<String> effects = hidden.stream()
+                .map(one -> one.omissionHidesOutage()
+                        ? TitleWords.percent(one.due().percentOver()) + " of "
+                                + one.kind().plural() + " get no answer"
+                        : "the " + one.kind().noun() + " p99 is "
+                                + one.due().p99().text())
+                .toList();
+        return "Waiting clients never sent " + Enumerations.all(counts) + "; with those, "
+                + Enumerations.all(effects) + ".";
+    }
+}

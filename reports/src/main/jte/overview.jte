@@ -1,0 +1,11 @@
+@import dev.anachron.page.PageView
+@import dev.anachron.picture.render.Svg
+@import gg.jte.support.ForSupport
+@param PageView page
+@if(!page.overview().columns().isEmpty())
+<figure id="overview" class="chart">
+<div class="on-wide">$unsafe{Svg.render(page.overview().untitled().drawing(""), "overview")}</div>
+<div class="on-narrow">@for(var column : ForSupport.of(page.overview().stacked()))$unsafe{Svg.render(column.get(), "overview-" + column.getIndex())}@endfor</div>
+<figcaption>Each mark is a request, at the moment when it was sent. ${page.overview().note()}</figcaption>
+</figure>
+@endif
