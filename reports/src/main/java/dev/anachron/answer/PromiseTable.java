@@ -36,7 +36,8 @@ record PromiseTable(Report report) {
                                 .flatMap(one -> Stream.concat(
                                         broken(one).stream().limit(1),
                                         one.variant().expectations().stream()
-                                                .map(Expectation::subject))))
+                                                .map(Expectation::subject)
+                                                .filter(name -> !Findings.SAFETY.contains(name)))))
                 .distinct()
                 .toList();
         List<String> named =

@@ -11,9 +11,9 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Style;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -97,7 +97,7 @@ final class OverviewLayout {
     }
 
     private double legend(double top) {
-        Map<String, Series> keys = new LinkedHashMap<>();
+        Map<String, Series> keys = new TreeMap<>();
         columns.stream()
                 .flatMap(one -> one.figures().stream())
                 .flatMap(one -> one.legend().stream())

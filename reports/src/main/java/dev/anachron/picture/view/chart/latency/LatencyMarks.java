@@ -16,6 +16,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.report.Judged;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,31 +59,23 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                 List<Operation> marked = one.answered().size() > DENSE
                         ? addPercentiles(series, name, role, one)
                         : one.answered();
-                add(
-                        series,
-                        name,
-                        role,
-                        KindStyles.shape(one.kind()),
-                        marked,
-                        one.answered().size());
-                add(
-                        onTop,
-                        name + " failed",
-                        role,
-                        Shape.HOLLOW_DIAMOND,
-                        one.refused(),
-                        one.refused().size());
-                add(
-                        onTop,
-                        name + " unanswered",
-                        role,
-                        Shape.CROSS,
-                        one.unanswered(),
-                        one.unanswered().size());
+                add(series, name, role, KindStyles.shape(one.kind()), marked, largeNanos(one));
+                add(onTop, name + " failed", role, Shape.HOLLOW_DIAMOND, one.refused(), 0);
+                add(onTop, name + " unanswered", role, Shape.CROSS, one.unanswered(), 0);
             }
         }
+        // A sparse series would vanish below a denser one.
+        series.sort(Comparator.comparingInt(one ->
+                one instanceof Series.Points some ? -some.points().size() : Integer.MIN_VALUE));
         series.addAll(onTop);
         return series;
+    }
+
+    /** The latency from which a mark is large, since the few slow requests matter most. */
+    private static long largeNanos(RequestAccount one) {
+        return one.answered().size() <= 2 * RequestAccount.FEWEST
+                ? 0
+                : 5 * one.sent().median().nanos();
     }
 
     /** Adds lines that break where no request was sent. Returns the answers that are slower than the p99 of their interval. */
@@ -129,8 +122,11 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
             Role role,
             Shape shape,
             List<Operation> operations,
-            int among) {
+            long largeNanos) {
         long longestNanos = operations.stream().mapToLong(this::waitNanos).max().orElse(0);
+        boolean few =
+                operations.stream().filter(one -> waitNanos(one) >= largeNanos).count()
+                        <= Thinning.FEW;
         double inset = INSET * (x.to() - x.from());
         List<Series.Point> points = new ArrayList<>();
         for (Operation one : operations) {
@@ -141,7 +137,7 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                     one.returnedNanos() == SimTime.NEVER ? longestNanos : waitNanos(one));
             points.add(new Series.Point(
                     new Vertex(seconds, Math.max(y.from(), millis)),
-                    among <= Thinning.FEW / 2,
+                    few && waitNanos(one) >= largeNanos,
                     ""));
         }
         series.addAll(Series.withMarks(

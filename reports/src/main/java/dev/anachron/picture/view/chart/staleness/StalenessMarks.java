@@ -60,7 +60,7 @@ public record StalenessMarks(
         List<ReadStaleness> all = reads(names);
         List<Series> series = new ArrayList<>(points(
                 "fresh read",
-                severalStale ? Role.FAINT : Role.FRESH,
+                groups.names().size() > 1 ? Role.FAINT : Role.FRESH,
                 Shape.CIRCLE,
                 all,
                 one -> !one.stale()));
