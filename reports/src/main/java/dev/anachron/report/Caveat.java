@@ -3,7 +3,6 @@ package dev.anachron.report;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Measuring;
 import dev.anachron.check.Measures;
-
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,9 +22,11 @@ public record Caveat(String text, boolean onlyIfAll) implements Serializable {
     public static List<Caveat> of(Judged judged) {
         return Stream.concat(
                         UntestedQuestion.reason(judged).stream(),
-                        Stream.concat(
+                        Stream.of(
+                                        UnintendedEffects.of(judged),
                                         judged.variant().omissions().stream(),
                                         wholeRun(judged.variant().setup().measuring()))
+                                .flatMap(texts -> texts)
                                 .map(text -> new Caveat(text, false)))
                 .toList();
     }

@@ -150,7 +150,7 @@ public final class Steps {
     }
 
     /** The operation of each step, by the number of the step. */
-    private static Map<Integer, Operation> operations(List<ScriptStep> script, Judged judged) {
+    static Map<Integer, Operation> operations(List<ScriptStep> script, Judged judged) {
         Map<Integer, Operation> found = new HashMap<>();
         Set<Integer> taken = new HashSet<>();
         List<Operation> all = judged.run().history().operations();

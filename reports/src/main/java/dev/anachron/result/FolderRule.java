@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rule for every folder that a command replaces: only Anachron's own files are deleted. A folder with other files at its
+ * The rule for every folder that a command replaces: only Anachron's own files are deleted, and no {@linkplain InputFiles input}. A folder with other files at its
  * top is refused before the work. Those in its lasting subfolders, or that arrive during the work, are kept. The files of file browsers do not count.
  *
  * @param target the folder's real path
@@ -30,7 +30,16 @@ record FolderRule(Path target, List<String> own) {
 
     static FolderRule of(Path target, Replaceable ours) throws IOException, CannotWriteException {
         FolderRule empty = new FolderRule(target, List.of());
-        return empty.firstOfUser().isEmpty() ? empty : new FolderRule(target, ours.in(target));
+        if (empty.firstOfUser().isEmpty()) {
+            return empty;
+        }
+        List<String> own = ours.in(target);
+        for (String path : own) {
+            if (!(path.equals(ResultFiles.SCENARIO) && InputFiles.repeats(target))) {
+                InputFiles.checkNotAmong(target.resolve(path));
+            }
+        }
+        return new FolderRule(target, own);
     }
 
     /** @param kind what the folder is for, such as {@code a result} */
@@ -80,8 +89,15 @@ record FolderRule(Path target, List<String> own) {
         return target.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
-    /** Copies all other files into the folder that will replace this one, and fails if one has the name of a new file. */
+    /** Copies a repeated scenario and all other files into the folder that will replace this one, and fails if one has the name of a new file. */
     void keepOthersIn(Path fresh) throws IOException {
+        if (own.contains(ResultFiles.SCENARIO) && InputFiles.repeats(target)) {
+            Files.copy(
+                    target.resolve(ResultFiles.SCENARIO),
+                    fresh.resolve(ResultFiles.SCENARIO),
+                    LinkOption.NOFOLLOW_LINKS,
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
         for (Path other : others(target)) {
             Path place = fresh.resolve(pathOf(other));
             Path parent = Objects.requireNonNull(place.getParent());

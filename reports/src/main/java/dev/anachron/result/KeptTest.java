@@ -3,7 +3,6 @@ package dev.anachron.result;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.pack.Gzip;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,7 +41,9 @@ public record KeptTest(StoredResult expected) {
 
     /** Reads the test in a folder. */
     public static KeptTest read(Path folder) throws DamagedResultException {
-        return new KeptTest(StoredResult.read(folder.resolve(EXPECTED)));
+        StoredResult expected = StoredResult.read(folder.resolve(EXPECTED));
+        paths(expected).forEach(path -> InputFiles.add(folder.resolve(path)));
+        return new KeptTest(expected);
     }
 
     /** The events of a variant. */
@@ -114,16 +115,20 @@ public record KeptTest(StoredResult expected) {
         }
     }
 
+    private static List<String> paths(StoredResult test) {
+        List<String> paths = new ArrayList<>(List.of(EXPECTED, ResultFiles.SCENARIO));
+        test.variants().forEach(variant -> paths.add(variant.name() + EVENTS));
+        return paths;
+    }
+
     private static List<String> paths(Path named, String scenario) throws CannotWriteException {
         try {
-            StoredResult older = read(named).expected();
+            StoredResult older = StoredResult.read(named.resolve(EXPECTED));
             if (!older.scenario().equals(scenario)) {
                 throw new CannotWriteException(named + " holds a test of '" + older.scenario()
                         + "', not a test of '" + scenario + "'; choose another --out");
             }
-            List<String> paths = new ArrayList<>(List.of(EXPECTED, ResultFiles.SCENARIO));
-            older.variants().forEach(variant -> paths.add(variant.name() + EVENTS));
-            return paths;
+            return paths(older);
         } catch (DamagedResultException noTest) {
             return List.of();
         }

@@ -35,6 +35,10 @@ public final class ResultDraft implements AutoCloseable {
         }
     }
 
+    public Path folder() {
+        return folder;
+    }
+
     /** Lets other processors write these files. A failure shows at the end. */
     public void start(SortedMap<String, Content> files) {
         FileQueue queue = new FileQueue(files, fresh);

@@ -4,7 +4,6 @@ import dev.anachron.engine.Run;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +48,14 @@ public final class ResultFiles {
     public static SortedMap<String, Content> ofVerdicts(Report report, ScenarioTexts texts) {
         ResultFiles result = new ResultFiles();
         boolean several = report.variants().size() > 1;
-        result.add(SCENARIO, several ? texts.whole() : only(report, texts));
+        String version = "# Written by Anachron " + report.version()
+                + ". Another version may give other events.\n";
+        result.add(SCENARIO, version + (several ? texts.whole() : only(report, texts)));
         result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
         if (several) {
             for (Judged judged : report.variants()) {
                 String name = judged.variant().name();
-                result.add(name + "/" + SCENARIO, texts.variant(name));
+                result.add(name + "/" + SCENARIO, version + texts.variant(name));
             }
         }
         return result.files;

@@ -110,12 +110,32 @@ public record StoredResult(
         return figures;
     }
 
+    /** The measures and promises whose expectations were not met; none for a kept test, which does not store them. */
+    public List<String> unmet(Variant variant) throws DamagedResultException {
+        Path file = folder.resolve(ResultFiles.RESULT);
+        return !Files.isRegularFile(file)
+                ? List.of()
+                : parse(file)
+                        .path("variants")
+                        .path(variants.indexOf(variant))
+                        .path("expectations")
+                        .valueStream()
+                        .filter(one -> !one.path("met").asBoolean(true))
+                        .map(StoredResult::subject)
+                        .toList();
+    }
+
+    private static String subject(JsonNode expectation) {
+        return expectation.path("expect").asString("").replaceFirst(":.*", "");
+    }
+
     private static double figure(JsonNode node) {
         return node.isNumber() ? node.doubleValue() : Double.NaN;
     }
 
     /** The text of the scenario. */
     public String scenarioText() throws DamagedResultException {
+        InputFiles.add(scenarioFile());
         return text(scenarioFile());
     }
 
@@ -221,7 +241,7 @@ public record StoredResult(
     private static SortedMap<String, String> numbers(JsonNode variant) {
         SortedMap<String, String> numbers = new TreeMap<>();
         for (JsonNode one : variant.path("expectations")) {
-            String subject = one.path("expect").asString("").replaceFirst(":.*", "");
+            String subject = subject(one);
             if (!subject.isEmpty() && variant.path("verdicts").path(subject).isMissingNode()) {
                 numbers.put(subject, one.path("measured").asString(""));
             }

@@ -41,6 +41,7 @@ public final class WholeFile {
             }
             file.mayNotBeInAResult();
             file.mayHaveItsFolder();
+            InputFiles.checkNotAmong(file.target);
             return file;
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
@@ -126,7 +127,9 @@ public final class WholeFile {
         } catch (IOException e) {
             throw new CannotWriteException(file, e);
         }
-        at(file).write(Content.of(bytes));
+        if (!Files.exists(file)) {
+            at(file).write(Content.of(bytes));
+        }
         return file;
     }
 
@@ -138,6 +141,7 @@ public final class WholeFile {
                     content.writeTo(out);
                 }
             } else {
+                InputFiles.checkNotAmong(target);
                 replace(content);
             }
         } catch (IOException e) {

@@ -35,6 +35,7 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.plugin.UnusableProtocolException;
 import dev.anachron.program.ProgramProtocol;
+import dev.anachron.result.InputFiles;
 import dev.anachron.run.Version;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -236,7 +237,8 @@ final class Anachron {
             }
             throw new ParameterException(last, e.getMessage());
         }
-        try {
+        InputFiles inputs = InputFiles.protect();
+        try (inputs) {
             known.programs().forEach(program -> checkTools(program, last));
             return new RunLast().execute(parsed);
         } finally {

@@ -6,12 +6,12 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
 import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.result.ResultFiles;
 import dev.anachron.result.StoredFolders;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.Resources;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +66,7 @@ public final class Library {
 
     /**
      * The scenario with this name. A text with a slash or the ending of YAML is a path, and
-     * {@code -} is standard input.
+     * {@code -} is standard input. A result folder stands for its scenario.
      *
      * @throws UnknownScenarioException if there is none or it cannot be read
      */
@@ -74,13 +74,17 @@ public final class Library {
         if (nameOrPath.equals(STANDARD_INPUT)) {
             return fromStandardInput();
         }
+        File ofResult = new File(nameOrPath, ResultFiles.SCENARIO);
+        if (!nameOrPath.isEmpty() && !catalogue.containsKey(nameOrPath) && ofResult.isFile()) {
+            return find(ofResult.getPath());
+        }
         boolean path = nameOrPath.contains("/")
                 || nameOrPath.contains("\\")
                 || nameOrPath.toLowerCase(Locale.ROOT).endsWith(SUFFIX)
                 || nameOrPath.toLowerCase(Locale.ROOT).endsWith(".yml");
         if (path) {
             try {
-                Source source = SourceFiles.read(nameOrPath, expected(nameOrPath));
+                Source source = SourceFiles.read(nameOrPath, "a YAML file");
                 return StoredFolders.haveScenario(Path.of(nameOrPath))
                         ? StoredScenario.of(source)
                         : source;
@@ -108,15 +112,6 @@ public final class Library {
         } catch (UnreadableFileException e) {
             throw new UnknownScenarioException(e.getMessage());
         }
-    }
-
-    /**
-     * The expected kind of file, for messages. For the folder of a result, it names the scenario
-     * inside.
-     */
-    private static String expected(String path) {
-        File scenario = new File(path, "scenario.yaml");
-        return "a YAML file" + (scenario.isFile() ? ", such as " + scenario : "");
     }
 
     /** Adds a file of the catalogue, if it is a scenario. */

@@ -1,5 +1,6 @@
 package dev.anachron.text;
 
+import dev.anachron.result.InputFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,7 @@ public final class SavedText {
             if (Files.isDirectory(file)) {
                 throw new UnreadableFileException(path + " is a folder; expected " + expected);
             }
+            InputFiles.add(file);
             try (InputStream in = Files.newInputStream(file)) {
                 return read(path, in, expected, largestBytes);
             }

@@ -5,12 +5,16 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lost.NothingLost;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Shell;
-
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,9 +23,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Adds a hint to a violation if the history was probably interpreted in a wrong way. */
+/** Adds a hint to a violation if the history was probably interpreted in a wrong way, or if its evidence is an excerpt. */
 final class ViolationHints {
     private static final int FAILED_AT_MOST = 5;
+
+    /** The steps of the search in the listed operations. */
+    private static final long EXCERPT_BUDGET = 100_000;
 
     private final ReadHistory read;
     private final Function<String, List<Finding>> judgeWithInitial;
@@ -44,7 +51,10 @@ final class ViolationHints {
                 .filter(some -> !some.isEmpty())
                 .findFirst()
                 .orElse(List.of());
-        String hint = failed.isEmpty() ? option(finding.checker(), shown) : failure(failed);
+        String hint = (failed.isEmpty() ? option(finding.checker(), shown) : failure(failed))
+                + (isProof(finding.checker(), shown)
+                        ? ""
+                        : " The listed operations are an excerpt: the proof needs others, too.");
         Stream<Evidence> cited = failed.stream()
                 .filter(one -> !shown.contains(one))
                 .limit(FAILED_AT_MOST)
@@ -58,6 +68,38 @@ final class ViolationHints {
                                 verdict.reason() + hint,
                                 Stream.concat(cited, verdict.evidence().stream())
                                         .toList()));
+    }
+
+    /** Whether these operations alone violate the model. */
+    private boolean isProof(String model, List<Operation> shown) {
+        List<Operation> alone = new ArrayList<>();
+        for (Operation one : shown.stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(Operation::id))
+                .toList()) {
+            alone.add(new Operation(
+                    alone.size(),
+                    one.client(),
+                    one.process(),
+                    one.command(),
+                    one.invokedNanos(),
+                    one.returnedNanos(),
+                    one.outcome(),
+                    one.value(),
+                    one.version(),
+                    one.position(),
+                    one.servedBy()));
+        }
+        History excerpt = read.history().with(alone);
+        return alone.isEmpty()
+                || alone.size() == read.history().operations().size()
+                || Status.INVALID
+                        == (model.equals(NothingLost.NAME)
+                                        ? HistoryJudgement.kept(excerpt, read.kept())
+                                        : HistoryJudgement.of(
+                                                        excerpt, List.of(model), EXCERPT_BUDGET)
+                                                .get(0))
+                                .status();
     }
 
     private String failure(List<Operation> failed) {

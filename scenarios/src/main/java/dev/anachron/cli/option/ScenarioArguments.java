@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 public final class ScenarioArguments {
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "A name from 'anachron list', or a YAML file.")
+            description = "A name from 'anachron list', a YAML file, or a result folder.")
     public String scenario;
 
     @Option(
@@ -51,12 +51,23 @@ public final class ScenarioArguments {
     private List<String> notices = List.of();
 
     public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
-        Source source = new Library().find(scenario);
+        return load(new Library().find(scenario));
+    }
+
+    private Loaded load(Source source) throws InvalidScenarioException {
         Loaded loaded = ScenarioLoader.load(source, overrides());
         if (OwnProtocols.changeFor(loaded.scenario())) {
             loaded = ScenarioLoader.load(source, overrides());
         }
         notices = loaded.notices();
+        return loaded;
+    }
+
+    /** As {@link #load()}, for a command that stores this scenario in its result. */
+    public Loaded loadToStore() throws UnknownScenarioException, InvalidScenarioException {
+        Source source = new Library().find(scenario);
+        Loaded loaded = load(source);
+        OutputFolder.allowRepeating(source, loaded);
         return loaded;
     }
 

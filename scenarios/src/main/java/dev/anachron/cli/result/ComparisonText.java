@@ -4,12 +4,14 @@ import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.replay.TraceDivergence;
-
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Prints a comparison of two runs, A and B. */
 final class ComparisonText {
@@ -82,8 +84,23 @@ final class ComparisonText {
         }
     }
 
+    /** Prints only the rows whose values differ. */
+    void differences(String title, Map<String, String> first, Map<String, String> second) {
+        List<String> names = Stream.concat(first.keySet().stream(), second.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(first.get(name), second.get(name)))
+                .toList();
+        if (names.isEmpty()) {
+            line("  " + title + ": the same");
+            return;
+        }
+        Table table = new Table(title, names, 20);
+        names.forEach(name -> table.row(
+                name, first.getOrDefault(name, NOT_ASKED), second.getOrDefault(name, NOT_ASKED)));
+    }
+
     /** Rows with a name and the values of A and B. Different values are marked. */
-    final class Table {
+    private final class Table {
         private final int width;
         private final int column;
 

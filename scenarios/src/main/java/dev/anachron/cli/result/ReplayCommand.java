@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.run.ShortTranscript;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Subcommand;
@@ -7,27 +8,78 @@ import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.JarChecksum;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
 import dev.anachron.result.StoredResult;
+import dev.anachron.run.Runs;
+import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression;
 import dev.anachron.run.replay.Replay;
+import dev.anachron.store.TraceStores;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code anachron replay}: repeats a run and compares the results. */
-@Command(name = "replay", description = "Repeats the run of a result and compares the hashes.")
+@Command(
+        name = "replay",
+        description = "Repeats the run of a result, shows it, and compares the events.")
 public final class ReplayCommand extends Subcommand {
     @Parameters(paramLabel = "RESULT", description = "A result folder or any part of it.")
     Path result;
 
+    @Option(
+            names = "--details",
+            description = "Print the first different events, and all verdicts and stories.")
+    boolean details;
+
     @Override
     public Integer call() throws Exception {
-        Terminal terminal = terminal();
         StoredResult stored = ResultSearch.from(result);
-        boolean otherVersion = !stored.version().equals(Version.text());
-        if (otherVersion) {
+        warnOfOtherBuild(stored);
+        Loaded loaded = Replay.load(stored);
+        try (TraceStores stores = TraceStores.temporary()) {
+            Report report = Runs.report(
+                    loaded.scenario(),
+                    Runs.Simulator.keeping(stores),
+                    new Headline(terminal(), true, List.of(), loaded.notices()),
+                    UnaryOperator.identity(),
+                    Shell.found(stored.folder()));
+            List<Regression.Compared> compared = Regression.of(stored, report.variants());
+            if (!stored.version().equals(Version.text())
+                    || !compared.stream().allMatch(Regression.Compared::same)) {
+                line("");
+                compared.forEach(
+                        one -> new TestText(terminal(), details).outcome("", one, stored.folder()));
+            }
+            ShortTranscript summary = new ShortTranscript(terminal(), report);
+            summary.print(details);
+            summary.printAnswer();
+            line("");
+            for (Judged judged : report.variants()) {
+                printHashes(
+                        stored.variant(judged.variant().name()),
+                        judged.run().trace().hash());
+            }
+            boolean same = compared.stream().allMatch(Regression.Compared::run);
+            line(
+                    same
+                            ? "All events were the same as in the stored run."
+                            : "This run is not the stored one."
+                                    + (details
+                                            ? ""
+                                            : " --details shows the first different events."));
+            return same ? Exit.OK : Exit.NOT_MET;
+        }
+    }
+
+    private void warnOfOtherBuild(StoredResult stored) {
+        Terminal terminal = terminal();
+        if (!stored.version().equals(Version.text())) {
             terminal.err()
                     .println("anachron: warning: Anachron " + stored.version()
                             + " made this result, this is " + Version.text()
@@ -45,29 +97,15 @@ public final class ReplayCommand extends Subcommand {
                                 + "; a difference may come from that");
             }
         }
-        Loaded loaded = Replay.load(stored);
-        Headline headline = new Headline(terminal, true, List.of(), loaded.notices());
-        List<Replay.Compared> compared = Replay.of(stored, loaded.scenario(), headline);
-        for (Replay.Compared one : compared) {
-            print(one, terminal);
-            // Judging takes longer than hashing, so it is done only if something may have changed.
-            if (otherVersion || !one.same()) {
-                Regression.Compared closer = Regression.of(stored, one.variant());
-                if (!closer.same() || !closer.numbers().isEmpty()) {
-                    new TestText(terminal).explain(closer);
-                }
-            }
-        }
-        return compared.stream().allMatch(Replay.Compared::same) ? Exit.OK : Exit.NOT_MET;
     }
 
-    private static void print(Replay.Compared one, Terminal terminal) {
-        if (one.same()) {
-            terminal.out().println(one.variant() + ": " + terminal.good("same") + " " + one.now());
-        } else {
-            terminal.out().println(one.variant() + ": " + terminal.bad("differs"));
-            terminal.out().println("  in the result  " + one.stored());
-            terminal.out().println("  now            " + one.now());
+    private void printHashes(StoredResult.Variant stored, String now) {
+        boolean same = stored.traceHash().equals(now);
+        line(stored.name() + ": "
+                + (same ? terminal().good("same") + " " + now : terminal().bad("differs")));
+        if (details && !same) {
+            line("  in the result  " + stored.traceHash());
+            line("  now            " + now);
         }
     }
 }

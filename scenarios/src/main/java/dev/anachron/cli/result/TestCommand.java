@@ -36,6 +36,9 @@ public final class TestCommand extends Subcommand {
     @Nullable
     Path junit;
 
+    @Option(names = "--details", description = "Print the first different events, too.")
+    boolean details;
+
     /**
      * The result of a test.
      *
@@ -64,7 +67,7 @@ public final class TestCommand extends Subcommand {
                     + ": has no test; 'anachron export-test RESULT --out " + folder
                     + "/NAME' puts one there");
         }
-        TestText text = new TestText(terminal());
+        TestText text = new TestText(terminal(), details);
         List<TestResult> all = new ArrayList<>();
         for (Path test : tests) {
             all.add(results(test));

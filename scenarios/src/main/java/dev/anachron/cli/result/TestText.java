@@ -7,12 +7,10 @@ import dev.anachron.result.JUnitXml.Outcome;
 import dev.anachron.result.JUnitXml.Suite;
 import dev.anachron.result.JUnitXml.Test;
 import dev.anachron.result.TraceLine;
-import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression.Changed;
 import dev.anachron.run.replay.Regression.Compared;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,25 +20,27 @@ final class TestText {
     static final String UPGRADING = "see 'Upgrading' in the manual";
 
     private final Terminal terminal;
+    private final boolean details;
 
-    TestText(Terminal terminal) {
+    TestText(Terminal terminal, boolean details) {
         this.terminal = terminal;
+        this.details = details;
     }
 
     void print(TestResult results) {
-        if (results.same()) {
-            line(terminal.good("same") + "     " + results.name());
-            return;
-        }
-        String word = results.broken().isEmpty() ? "differs  " : "broken   ";
-        line(terminal.bad(word.strip()) + word.substring(word.strip().length()) + results.name());
+        String word = results.same()
+                ? terminal.good("same") + "     "
+                : results.broken().isEmpty()
+                        ? terminal.bad("differs") + "  "
+                        : terminal.bad("broken") + "   ";
+        line(word + results.name());
         results.broken().forEach(problem -> line("  " + problem));
         for (Compared one : results.compared()) {
-            if (!one.same()) {
-                print(one);
+            if (!one.same() || !results.version().equals(Version.text())) {
+                outcome("  ", one, results.folder());
             }
         }
-        if (results.broken().isEmpty()) {
+        if (results.broken().isEmpty() && !results.same()) {
             if (!results.version().equals(Version.text())) {
                 line("  Anachron " + results.version() + " kept it, this is " + Version.text()
                         + "; " + UPGRADING + ".");
@@ -58,19 +58,13 @@ final class TestText {
         }
     }
 
-    private void print(Compared one) {
-        line("  " + terminal.bold(one.variant()) + ": " + run(one));
-        details(one);
-    }
-
-    /** Explains a difference that {@code replay} found. */
-    void explain(Compared one) {
-        if (one.run() || one.parting().isPresent()) {
-            line("  " + run(one));
-        } else {
-            line("  the result's trace shows no different event, or cannot be read");
+    void outcome(String indent, Compared one, Path folder) {
+        line(indent + terminal.bold(one.variant()) + ": " + OutcomeText.sentence(one));
+        OutcomeText.search(one, folder).ifPresent(command -> line(indent + command));
+        if (details && !one.same()) {
+            line(indent + "  " + run(one));
+            details(one);
         }
-        details(one);
     }
 
     private void details(Compared one) {
@@ -87,19 +81,19 @@ final class TestText {
         return one.parting()
                 .map(parting -> "another run from " + TraceLine.instant(parting.atNanos())
                         + " on, after " + parting.event() + " identical events")
-                .orElse("the events read the same, but the hashes differ: by how often random"
-                        + " numbers were drawn, or by what the lines leave out");
+                .orElse(
+                        "the hashes differ, but the stored trace shows no different event, or cannot be read");
     }
 
     private static String sentence(Changed changed) {
         String reason = changed.reason().isEmpty() ? "" : ": " + changed.reason();
-        return changed.checker() + " " + Judgement.word(changed.then()) + " → "
-                + Judgement.word(changed.now()) + reason;
+        return OutcomeText.change(changed) + reason;
     }
 
     void sum(List<TestResult> all) {
         long same = all.stream().filter(TestResult::same).count();
-        line(Counts.of(all.size(), "test") + ", " + same + " the same");
+        line(Counts.of(all.size(), "test") + ", " + same + " the same"
+                + (details || same == all.size() ? "" : "; --details shows the events"));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.check.Measurement;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
@@ -16,9 +17,12 @@ import dev.anachron.run.Version;
 import dev.anachron.run.replay.Twin;
 import dev.anachron.run.replay.Twin.Effect;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -79,8 +83,15 @@ final class TwinArguments {
                 twin.parting(),
                 twin.first().run().trace().hash(),
                 twin.second().run().trace().hash());
-        text.verdicts(verdicts(twin.first(), twin.second()), verdicts(twin.second(), twin.first()));
-        effects(twin.effects(), text);
+        text.differences(
+                "verdicts",
+                verdicts(twin.first(), twin.second()),
+                verdicts(twin.second(), twin.first()));
+        text.differences("measures", measures(twin, Effect::first), measures(twin, Effect::second));
+        text.line("One seed proves no cure, since any change can shift the timing. To try many:");
+        text.line("  "
+                + OutcomeText.sweep(
+                        String.valueOf(scenario), twin.second().variant().name(), sets));
         return twin.same();
     }
 
@@ -94,25 +105,24 @@ final class TwinArguments {
     }
 
     /** The verdicts in words. What the other run broke was tested, since the changes are the only difference. */
-    private static SortedMap<String, String> verdicts(Judged judged, Judged other) {
+    private static Map<String, String> verdicts(Judged judged, Judged other) {
         SortedMap<String, String> words = new TreeMap<>();
         judged.verdicts().forEach((checker, verdict) -> {
             boolean tested =
                     verdict.tested() || other.verdict(checker).status() == Verdict.Status.INVALID;
-            words.put(checker, tested ? verdict.status().text() : "untested");
+            words.put(checker, tested ? Judgement.word(verdict.status()) : "untested");
         });
         return words;
     }
 
-    private static void effects(List<Effect> effects, ComparisonText text) {
-        ComparisonText.Table table =
-                text.new Table("measures", effects.stream().map(Effect::measure).toList(), 20);
-        for (Effect effect : effects) {
-            table.row(
+    private static Map<String, String> measures(Twin twin, Function<Effect, Measurement> side) {
+        Map<String, String> shown = new LinkedHashMap<>();
+        for (Effect effect : twin.effects()) {
+            Measurement result = side.apply(effect);
+            shown.put(
                     effect.measure(),
-                    effect.first().marked(Judgement.shown(effect.first().value(), effect.unit())),
-                    effect.second()
-                            .marked(Judgement.shown(effect.second().value(), effect.unit())));
+                    result.marked(Judgement.shown(result.value(), effect.unit())));
         }
+        return shown;
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.cli.run;
 
 import dev.anachron.cli.option.ChartArguments;
+import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.EarlierFiles;
@@ -29,6 +30,7 @@ import dev.anachron.run.Simulated;
 import dev.anachron.run.Version;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.Missing;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.search.odds.ResampledRuns;
 import dev.anachron.store.TraceStores;
 import dev.anachron.text.Nearest;
@@ -123,19 +125,20 @@ public final class RunCommand extends Subcommand {
             prepareToDraw();
             return new RunOnReal(this).call();
         }
-        Loaded loaded = arguments.load();
-        ResultFolder.check(folder(loaded), loaded.scenario().name());
+        Loaded loaded = arguments.loadToStore();
+        Path folder = chosenFolder(loaded.scenario());
+        ResultFolder.check(folder, loaded.scenario().name());
         prepareToDraw();
         PagePreparation page = new PagePreparation(arguments, loaded.scenario().seed());
         if (!noReport) {
             page.start(rendering());
         }
         Headline headline = arguments.headline(terminal(), !json);
-        try (TraceStores stores = stores(loaded)) {
+        try (TraceStores stores = stores(folder)) {
             List<Simulated> runs =
                     Runs.simulate(loaded.scenario(), Runs.Simulator.keeping(stores), headline);
             try (ResultDraft draft =
-                    ResultFolder.draft(folder(loaded), loaded.scenario().name())) {
+                    ResultFolder.draft(folder, loaded.scenario().name())) {
                 ResultWriter.start(runs, draft);
                 Report report = Runs.report(
                         loaded.scenario(),
@@ -184,8 +187,8 @@ public final class RunCommand extends Subcommand {
     }
 
     /** Keeps long traces on the disk of the result, which needs the space anyway. */
-    private TraceStores stores(Loaded loaded) throws CannotWriteException {
-        return TraceStores.exclusive(ResultFolder.nearest(folder(loaded)));
+    private static TraceStores stores(Path folder) throws CannotWriteException {
+        return TraceStores.exclusive(ResultFolder.nearest(folder));
     }
 
     /** Adds explanations that need further runs, if they are requested. */
@@ -204,7 +207,7 @@ public final class RunCommand extends Subcommand {
     private int write(
             Report report, Loaded loaded, String request, Headline headline, ResultDraft draft)
             throws CannotWriteException, InvalidScenarioException {
-        Path folder = folder(loaded);
+        Path folder = draft.folder();
 
         // The results come first: drawing the pictures takes longer than finding them.
         Optional<ShortTranscript> summary = json ? Optional.empty() : Optional.of(tell(report));
@@ -258,7 +261,7 @@ public final class RunCommand extends Subcommand {
             ResultWriter.finish(shown, loaded, request, draft, charts.rendering());
         } catch (OutOfMemoryError e) {
             draft.close();
-            Path folder = folder(loaded);
+            Path folder = draft.folder();
             ResultWriter.write(report, loaded, "", folder, Rendering.NOTHING);
             throw new CannotWriteException("the report needs " + Terminal.tooMuchMemory()
                     + ". The rest of the result is in " + folder
@@ -270,11 +273,7 @@ public final class RunCommand extends Subcommand {
     /** Prints the results. Returns the summary, whose answer is printed last. */
     private ShortTranscript tell(Report report) {
         ShortTranscript summary = new ShortTranscript(terminal(), report.withSets(arguments.sets));
-        if (details) {
-            summary.printDetails();
-        } else {
-            summary.print();
-        }
+        summary.print(details);
         terminal().out().flush();
         if (!OwnProtocols.inUse().isEmpty() && notesNothing(report)) {
             spec.commandLine().getErr().println(NO_FACTS);
@@ -319,11 +318,10 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    private Path folder(Loaded loaded) {
-        String name = loaded.scenario().name();
-        String seed = Long.toString(loaded.scenario().seed());
+    private Path chosenFolder(Scenario scenario) throws IOException {
         if (out == null) {
-            return Path.of("out", name, seed);
+            return OutputFolder.orBeside(
+                    Path.of("out", scenario.name(), Long.toString(scenario.seed())), terminal());
         }
         return out.toString().isEmpty() ? Path.of(".") : out;
     }

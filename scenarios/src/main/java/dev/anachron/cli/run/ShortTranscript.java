@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Prints the story of the main variant, all surprises, the table, and the answer. */
-final class ShortTranscript {
+public final class ShortTranscript {
     private final Terminal terminal;
     private final Report report;
 
@@ -26,7 +26,7 @@ final class ShortTranscript {
     /** The advice on skipped requests is the same for all variants, so it is printed once. */
     private boolean skipsPrinted;
 
-    ShortTranscript(Terminal terminal, Report report) {
+    public ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
         this.report = report;
 
@@ -35,7 +35,11 @@ final class ShortTranscript {
     }
 
     /** Prints everything except the answer. */
-    void print() {
+    public void print(boolean details) {
+        if (details) {
+            printDetails();
+            return;
+        }
         String main = report.main().variant().name();
         report.variants()
                 .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
@@ -51,7 +55,7 @@ final class ShortTranscript {
     }
 
     /** Prints the same, with all verdicts and stories of all variants. */
-    void printDetails() {
+    private void printDetails() {
         Transcript all = new Transcript(terminal, Layout.unlimited(terminal));
         report.variants()
                 .forEach(judged -> all.variant(judged, Story.ofFinding(judged, report.summary())));
@@ -70,7 +74,7 @@ final class ShortTranscript {
     }
 
     /** Prints the caveats, and the answer last. */
-    void printAnswer() {
+    public void printAnswer() {
         Answer answer = Answer.of(report);
         if (!answer.more().isEmpty()) {
             layout.line("");

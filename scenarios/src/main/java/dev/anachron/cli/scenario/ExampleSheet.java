@@ -2,7 +2,6 @@ package dev.anachron.cli.scenario;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.text.Resources;
-
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -44,7 +43,9 @@ public final class ExampleSheet {
         }
         List<String> kind = lines.stream()
                 .filter(line -> line.equals("faults:")
-                        || path.stream().anyMatch(key -> line.contains("for: 2s, " + key + ":")))
+                        || path.stream()
+                                .anyMatch(key -> line.replace("for: 2s, ", "")
+                                        .contains("at: 1s, " + key + ":")))
                 .toList();
         return kind.size() > 1 ? kind : lines;
     }

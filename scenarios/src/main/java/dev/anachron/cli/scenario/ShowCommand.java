@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class ShowCommand extends Subcommand {
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "A name from 'anachron list', or a YAML file.")
+            description = "A name from 'anachron list', a YAML file, or a result folder.")
     String scenario;
 
     @Option(

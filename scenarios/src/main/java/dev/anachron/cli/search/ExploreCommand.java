@@ -4,6 +4,7 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.ProgressLine;
@@ -29,6 +30,7 @@ import dev.anachron.search.explore.VersionMix;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -243,9 +245,11 @@ public final class ExploreCommand extends Subcommand {
         return loaded.scenario().name() + "-counterexample";
     }
 
-    private Path folder(Loaded loaded) {
+    private Path folder(Loaded loaded) throws IOException {
         String seed = Long.toString(loaded.scenario().seed());
-        return out == null ? Path.of("out", name(loaded), seed) : out;
+        return out == null
+                ? OutputFolder.orBeside(Path.of("out", name(loaded), seed), terminal())
+                : out;
     }
 
     // Output

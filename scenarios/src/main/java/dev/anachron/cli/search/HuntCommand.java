@@ -1,6 +1,7 @@
 package dev.anachron.cli.search;
 
 import dev.anachron.cli.option.EngineArguments;
+import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.cli.terminal.Exit;
@@ -75,10 +76,9 @@ public final class HuntCommand extends Subcommand {
         Scenario scenario = loaded.scenario();
         String name = Shrink.name(scenario.name());
         String part = SweepArguments.suffix(hunting.part);
-        Path root = out == null
-                ? Path.of(
-                        "out", name, "hunt-" + scenario.seed() + (hunting.all ? "-all" : "") + part)
-                : out;
+        Path usual = Path.of(
+                "out", name, "hunt-" + scenario.seed() + (hunting.all ? "-all" : "") + part);
+        Path root = out == null ? OutputFolder.orBeside(usual, terminal()) : out;
         Map<Scenario.Variant, Hunt> hunts = new LinkedHashMap<>();
         for (Scenario.Variant variant : scenario.variants()) {
             check(folder(root, scenario, variant, 1), name);

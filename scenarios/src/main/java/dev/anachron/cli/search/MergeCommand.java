@@ -34,9 +34,10 @@ public final class MergeCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
+        Merge merge = Merge.of(parts);
         output.check();
         mayReplace(out);
-        Summary summary = Merge.of(parts).into(out);
+        Summary summary = merge.into(out);
         return output.tell(terminal(), summary, out);
     }
 }

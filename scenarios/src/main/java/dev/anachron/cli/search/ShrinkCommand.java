@@ -2,6 +2,7 @@ package dev.anachron.cli.search;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.PromiseArgument;
 import dev.anachron.cli.option.PromiseArgument.Broken;
 import dev.anachron.cli.option.ScenarioArguments;
@@ -78,7 +79,8 @@ public final class ShrinkCommand extends Subcommand {
         Loaded loaded = arguments.load();
         String name = Shrink.name(loaded.scenario().name());
         Path folder = out == null
-                ? Path.of("out", name, Long.toString(loaded.scenario().seed()))
+                ? OutputFolder.orBeside(
+                        Path.of("out", name, Long.toString(loaded.scenario().seed())), terminal())
                 : out;
         mayReplace(folder);
         ResultFolder.check(folder, name);

@@ -1,6 +1,7 @@
 package dev.anachron.cli.search;
 
 import dev.anachron.cli.option.EngineArguments;
+import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
@@ -44,7 +45,7 @@ public final class SweepCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "A name from 'anachron list', or a YAML file.")
+            description = "A name from 'anachron list', a YAML file, or a result folder.")
     String scenario;
 
     @Mixin
@@ -85,7 +86,7 @@ public final class SweepCommand extends Subcommand {
         if (arguments.enough != null && !arguments.part.equals(Part.WHOLE)) {
             throw usage("--until needs to know all runs, and --shard has a part of them");
         }
-        output.check();
+
         Source written = new Library().find(scenario);
         Source source = resume ? StoredScenario.of(written) : written;
         Experiment experiment =
@@ -99,7 +100,11 @@ public final class SweepCommand extends Subcommand {
                     "--until has another unit than the scenario's 'about'; expected for example ±5%");
         }
         Design design = plan.design();
-        Path folder = out == null ? folder(design) : out;
+        output.check();
+        if (sets.isEmpty() || resume) {
+            OutputFolder.allowRepeating(source, trials.loaded());
+        }
+        Path folder = out == null ? OutputFolder.orBeside(folder(design), terminal()) : out;
         mayReplace(folder);
         try (Crew<Task, List<Ending>> crew =
                         machines.engine.crew(trials, machines.master, arguments.jobs);

@@ -10,11 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives times to the events of a history, which come in their order. {@code :time} may contradict it: until 2020,
  * Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The times are
- * used if they contradict the order by a few milliseconds at most.
+ * used unless many of them are far out of order.
  */
 public final class Moments {
-    /** The greatest step back in time. With more, the times would not show how old a read was. */
+    /** The greatest step back in time that needs no stall of the recorder as its reason. */
     public static final long TOLERATED_NANOS = SimTime.millis(10);
+
+    /** If many events are this late, the times do not show how old a read was. */
+    private static final long FAR_NANOS = SimTime.millis(100);
 
     private final Times units;
     private final TimeOrder order;
@@ -105,16 +108,18 @@ public final class Moments {
         int unknown = 0;
         long latest = 0;
         long back = 0;
+        int far = 0;
         for (long nanos : moments) {
             unknown += nanos == Recorded.UNKNOWN ? 1 : 0;
             back = Math.max(back, latest - nanos);
+            far += latest - nanos > FAR_NANOS ? 1 : 0;
             latest = Math.max(latest, nanos);
         }
         if (unknown == moments.length) {
             return "It does not say when";
         } else if (unknown > 0) {
             return "It does not say of every event when";
-        } else if (back > TOLERATED_NANOS) {
+        } else if (far > Math.max(1, moments.length / 100)) {
             return "Its times cannot be used, since they go back by " + SimTime.span(back);
         }
         return moments.length > 1 && moments[0] == latest && back == 0

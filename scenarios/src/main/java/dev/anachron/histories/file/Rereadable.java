@@ -1,5 +1,6 @@
 package dev.anachron.histories.file;
 
+import dev.anachron.result.InputFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ public final class Rereadable {
 
     public Rereadable(Path path) {
         this.path = path;
+        InputFiles.add(path);
     }
 
     /** The name for messages. */

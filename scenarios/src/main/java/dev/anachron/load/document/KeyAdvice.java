@@ -19,7 +19,6 @@ import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +136,11 @@ public final class KeyAdvice {
             return Optional.of("expected " + Nearest.oneOf(possible)
                     + "; only a script can choose a level per object, for example"
                     + " script: [{ at: 1s, client: c, read: x, consistency: eventual }]");
+        }
+        if (name.matches("(random|chaos|fuzz).*")
+                && (one.section().isEmpty() || one.section().equals(List.of("faults")))) {
+            return Optional.of(
+                    "random faults need 'nemesis' at the top level, for example nemesis: { kinds: { partition: {}, crash: {} } }");
         }
         String value = Tree.textOf(one.entry().value());
         if (possible.contains(value) && hint.isEmpty() && isAction(one.section())) {

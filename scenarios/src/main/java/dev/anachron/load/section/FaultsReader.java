@@ -301,8 +301,12 @@ public final class FaultsReader {
         } else if (every != SimTime.NEVER && every >= length) {
             problems.add(
                     fields.placeOf("every"),
-                    "this fault never strikes a second time; expected 'every' to be shorter than"
-                            + " 'for', which is " + SimTime.span(length));
+                    "this fault never strikes a second time, since 'for' is the length of the whole series; expected "
+                            + (fields.find("pause") != null || fields.find("gc") != null
+                                    ? "for repeated pauses gc: { on: leader, pause: "
+                                            + Quantities.durationText(length) + ", every: "
+                                            + Quantities.durationText(every) + " }"
+                                    : "one fault with 'at' and 'for' for each time, or 'every' to be shorter than 'for' to strike anew without a gap"));
         }
         return every;
     }

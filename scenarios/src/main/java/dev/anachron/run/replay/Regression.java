@@ -14,7 +14,6 @@ import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class Regression {
      * @param run whether every event and every number of draws is equal
      * @param parting the first different event; also empty if only draws differ
      * @param verdicts the changed verdicts
-     * @param numbers the measures that differ although the run is the same; they do not fail a kept test
+     * @param numbers the measures that differ; they do not fail a kept test
      */
     public record Compared(
             String variant,
@@ -44,7 +43,8 @@ public final class Regression {
             Optional<TraceDivergence> parting,
             List<Changed> verdicts,
 
-            List<Changed> numbers) {
+            List<Changed> numbers,
+            FailureStatus failure) {
         public boolean same() {
             return run && verdicts.isEmpty();
         }
@@ -59,32 +59,33 @@ public final class Regression {
      */
     public record Changed(String checker, String then, String now, String reason) {}
 
-    /** One comparison per variant, in order. */
     public static List<Compared> of(KeptTest test)
             throws IOException, DamagedResultException, InvalidScenarioException {
-        StoredResult expected = test.expected();
-        return of(expected, Replay.load(expected).scenario(), (variant, now) -> {
-            try (TraceReader then = test.trace(variant)) {
-                return TraceDivergence.of(then, now);
-            }
-        });
+        Scenario scenario = Replay.load(test.expected()).scenario();
+        try (TraceStores stores = TraceStores.temporary()) {
+            List<Simulated> runs = Runs.probed(
+                    Runs.simulate(scenario, Runs.Simulator.keeping(stores), Progress.NONE));
+            return compareAll(test.expected(), Judgement.check(runs), (variant, now) -> {
+                try (TraceReader then = test.trace(variant)) {
+                    return TraceDivergence.of(then, now);
+                }
+            });
+        }
     }
 
     /**
-     * Compares one variant of a result. Its events are compared only if its trace can be read, since
+     * Compares a result with its repetition. Events are compared only if the stored trace can be read, since
      * {@code result.json} and the scenario are enough for a replay.
      */
-    public static Compared of(StoredResult result, String variant)
-            throws IOException, DamagedResultException, InvalidScenarioException {
-        Scenario scenario = Replay.load(result, List.of(variant)).scenario();
-        return of(result, scenario, (stored, now) -> {
-                    try (TraceReader then = TraceReader.open(result.traceFile(stored))) {
-                        return TraceDivergence.of(then, now);
-                    } catch (DamagedResultException e) {
-                        return Optional.empty();
-                    }
-                })
-                .get(0);
+    public static List<Compared> of(StoredResult result, List<Judged> repeated)
+            throws DamagedResultException {
+        return compareAll(result, repeated, (stored, now) -> {
+            try (TraceReader then = TraceReader.open(result.traceFile(stored))) {
+                return TraceDivergence.of(then, now);
+            } catch (DamagedResultException e) {
+                return Optional.empty();
+            }
+        });
     }
 
     /** Finds the first difference between the stored events of a variant and its new ones. */
@@ -93,18 +94,14 @@ public final class Regression {
                 throws DamagedResultException;
     }
 
-    private static List<Compared> of(StoredResult stored, Scenario scenario, StoredEvents events)
-            throws IOException, DamagedResultException {
-        try (TraceStores stores = TraceStores.temporary()) {
-            List<Simulated> runs = Runs.probed(
-                    Runs.simulate(scenario, Runs.Simulator.keeping(stores), Progress.NONE));
-            List<Compared> compared = new ArrayList<>();
-            for (Judged now : Judgement.check(runs)) {
-                String name = now.variant().name();
-                compared.add(compare(events, stored, stored.variant(name), now));
-            }
-            return compared;
+    private static List<Compared> compareAll(
+            StoredResult stored, List<Judged> repeated, StoredEvents events)
+            throws DamagedResultException {
+        List<Compared> compared = new ArrayList<>();
+        for (Judged now : repeated) {
+            compared.add(compare(events, stored, stored.variant(now.variant().name()), now));
         }
+        return compared;
     }
 
     private static Compared compare(
@@ -119,10 +116,11 @@ public final class Regression {
                 same,
                 parting,
                 changed(variant, now.verdicts()),
-                same ? numbers(stored, variant, now) : List.of());
+                numbers(stored, variant, now),
+                FailureStatus.of(variant, stored.unmet(variant), now));
     }
 
-    /** The stored numbers that the same events no longer give. */
+    /** The stored numbers that the new run does not give. */
     private static List<Changed> numbers(
             StoredResult stored, StoredResult.Variant variant, Judged now)
             throws DamagedResultException {

@@ -9,40 +9,11 @@ import dev.anachron.load.StoredScenario;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;
-import dev.anachron.run.Progress;
-import dev.anachron.run.Runs;
-import dev.anachron.run.Simulated;
-import dev.anachron.scenario.Scenario;
-
-import java.util.ArrayList;
 import java.util.List;
 
-/** Repeats the runs of a result and compares the hashes of the traces. */
+/** Loads the scenario that repeats the runs of a result. */
 public final class Replay {
     private Replay() {}
-
-    /** The hashes of a variant: the stored one and the new one. */
-    public record Compared(String variant, String stored, String now) {
-        public boolean same() {
-            return stored.equals(now);
-        }
-    }
-
-    /**
-     * One comparison per variant of the result, in order.
-     *
-     * @param scenario as {@link #load} gives it
-     */
-    public static List<Compared> of(StoredResult result, Scenario scenario, Progress progress)
-            throws DamagedResultException {
-        List<Simulated> runs = Runs.simulate(scenario, Runs.Simulator.hashing(), progress);
-        List<Compared> compared = new ArrayList<>();
-        for (StoredResult.Variant variant : result.variants()) {
-            compared.add(new Compared(
-                    variant.name(), variant.traceHash(), hash(runs, variant.name(), result)));
-        }
-        return compared;
-    }
 
     /** Loads the scenario of a result, with its seed and its variants in order. */
     public static Loaded load(StoredResult result)
@@ -59,15 +30,5 @@ public final class Replay {
         Loaded loaded = ScenarioLoader.load(
                 StoredScenario.of(source), new Overrides(List.of(), result.seed(), variants));
         return OwnProtocols.changeFor(loaded.scenario()) ? load(result, variants) : loaded;
-    }
-
-    private static String hash(List<Simulated> runs, String variant, StoredResult result)
-            throws DamagedResultException {
-        return runs.stream()
-                .filter(simulated -> simulated.variant().name().equals(variant))
-                .map(simulated -> simulated.run().trace().hash())
-                .findFirst()
-                .orElseThrow(() -> new DamagedResultException(
-                        result.scenarioFile() + ": has no variant '" + variant + "'"));
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.search.sweep;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.InputFiles;
 import dev.anachron.result.StoredSweep;
 import dev.anachron.result.StoredSweep.Lines;
 import dev.anachron.result.SweepFolder;
@@ -11,7 +12,6 @@ import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Topic;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -46,6 +46,8 @@ public final class Merge {
         Design design = first.design().whole();
         for (Path folder : folders) {
             StoredSweep part = StoredSweep.read(folder);
+            List.of(SweepFolder.SCENARIO, SweepFolder.LINES, SweepFolder.SUMMARY)
+                    .forEach(name -> InputFiles.add(folder.resolve(name)));
             if (!part.design().version().equals(design.version())) {
                 throw new CannotWriteException(
                         "Anachron " + part.design().version() + " made "

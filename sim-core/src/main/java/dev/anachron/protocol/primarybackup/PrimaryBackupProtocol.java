@@ -1,5 +1,6 @@
 package dev.anachron.protocol.primarybackup;
 
+import dev.anachron.base.Counts;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
@@ -210,17 +211,26 @@ public final class PrimaryBackupProtocol implements Protocol {
     public List<Objection> objections(Deployment deployment, Demand demand) {
         Settings settings = deployment.settings();
         long watchers = Rules.of(settings).watchers();
-        if (settings.choice("failover").equals("watchers") != watchers > 0
-                || watchers >= deployment.nodes().size()) {
-            return List.of(new Objection(
-                    "watchers",
-                    watchers + " watchers with 'failover: " + settings.choice("failover")
-                            + "'; expected one or more with 'failover: watchers', fewer than there are"
-                            + " nodes, and none without"));
+        int nodes = deployment.nodes().size();
+        if (!(demand instanceof Demand.Run)) {
+            return List.of();
         }
-        long backups = deployment.nodes().size() - watchers - 1;
-        boolean tooMany = demand instanceof Demand.Run
-                && settings.choice("replication").equals("semi-sync")
+        if (settings.choice("failover").equals("watchers") && watchers >= nodes) {
+            return List.of(new Objection(
+                    Objection.NODES,
+                    "'nodes' includes " + Counts.of(watchers, "watcher")
+                            + " without data; expected nodes: " + (nodes + watchers) + " for "
+                            + Counts.of(nodes, "data node")));
+        }
+        if (settings.choice("failover").equals("watchers") != watchers > 0) {
+            return List.of(
+                    new Objection(
+                            "watchers",
+                            watchers + " watchers with 'failover: " + settings.choice("failover")
+                                    + "'; expected one or more with 'failover: watchers', and none without"));
+        }
+        long backups = nodes - watchers - 1;
+        boolean tooMany = settings.choice("replication").equals("semi-sync")
                 && settings.number("acks") > backups;
         return tooMany
                 ? List.of(new Objection(

@@ -1,0 +1,84 @@
+package dev.anachron.result;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The files that the running command has read as its scenario, data or history. No output may change or remove them. */
+public final class InputFiles implements AutoCloseable {
+    private static final ThreadLocal<@Nullable InputFiles> OF_COMMAND = new ThreadLocal<>();
+
+    private final Set<Path> read = new LinkedHashSet<>();
+    private final Set<Path> repeated = new LinkedHashSet<>();
+
+    private InputFiles() {}
+
+    /** Protects all files that this thread reads, until the returned object is closed. */
+    public static InputFiles protect() {
+        InputFiles inputs = new InputFiles();
+        OF_COMMAND.set(inputs);
+        return inputs;
+    }
+
+    @Override
+    public void close() {
+        OF_COMMAND.remove();
+    }
+
+    private static InputFiles current() {
+        InputFiles inputs = OF_COMMAND.get();
+        return inputs == null ? new InputFiles() : inputs;
+    }
+
+    public static void add(Path file) {
+        current().read.add(file);
+    }
+
+    /** Marks a scenario that runs unchanged. The result around that file may be replaced, and the file stays. */
+    public static void addRepeated(Path scenario) {
+        current().repeated.add(scenario);
+    }
+
+    /** The real paths of all inputs. A link counts, and so does its target. */
+    public static List<Path> all() {
+        return realPaths(current().read);
+    }
+
+    /** Whether the folder's own scenario runs unchanged. */
+    public static boolean repeats(Path folder) {
+        return realPaths(Set.of(folder.resolve(ResultFiles.SCENARIO))).stream()
+                .anyMatch(realPaths(current().repeated)::contains);
+    }
+
+    /** Refuses to replace a file that is an input. */
+    static void checkNotAmong(Path file) throws CannotWriteException {
+        if (realPaths(Set.of(file)).stream().limit(1).anyMatch(all()::contains)) {
+            throw new CannotWriteException("the output would replace " + file
+                    + ", which this command reads; choose another place for the output");
+        }
+    }
+
+    private static List<Path> realPaths(Set<Path> files) {
+        List<Path> real = new ArrayList<>();
+        for (Path file : files) {
+            try {
+                Path target = file.toRealPath();
+                if (Files.isSymbolicLink(file)) {
+                    real.add(file.resolveSibling(".")
+                            .toRealPath()
+                            .resolve(Objects.requireNonNull(file.getFileName())));
+                }
+                real.add(target);
+            } catch (IOException e) {
+                // A pipe or a missing file has no content to lose.
+            }
+        }
+        return real;
+    }
+}

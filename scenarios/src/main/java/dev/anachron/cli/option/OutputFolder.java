@@ -1,0 +1,78 @@
+package dev.anachron.cli.option;
+
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.result.InputFiles;
+import dev.anachron.result.StoredFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the default folder of a command so that a change never replaces the result that it started from. */
+public final class OutputFolder {
+    private static final String CHANGED = "-changed";
+
+    private OutputFolder() {}
+
+    /** Lets a command replace the result around its scenario, if the command would store the same scenario again. */
+    public static void allowRepeating(Source source, Loaded loaded) {
+        try {
+            if (source.file()
+                    && StoredFolders.haveScenario(Path.of(source.name()).toRealPath())
+                    && ScenarioLoader.load(source, Overrides.NONE)
+                            .resolvedYaml()
+                            .equals(loaded.resolvedYaml())) {
+                InputFiles.addRepeated(Path.of(source.name()));
+            }
+        } catch (InvalidScenarioException | IOException e) {
+            // The scenario loads only with its changes, or comes from a pipe.
+        }
+    }
+
+    /** The usual folder, or a new one beside it if an input is in the usual folder or in an earlier change of it. */
+    public static Path orBeside(Path usual, Terminal terminal) throws IOException {
+        Optional<Path> ofInput =
+                withChanges(usual).stream().filter(OutputFolder::holdsInput).findFirst();
+        if (ofInput.isEmpty() || InputFiles.repeats(ofInput.get())) {
+            return ofInput.orElse(usual);
+        }
+        Path free = Path.of(usual + CHANGED);
+        for (int number = 2; Files.exists(free); number++) {
+            free = Path.of(usual + CHANGED + "-" + number);
+        }
+        terminal.err()
+                .println("anachron: notice: " + ofInput.get()
+                        + " holds the input and stays as it is; the result goes to " + free);
+        return free;
+    }
+
+    private static List<Path> withChanges(Path usual) throws IOException {
+        Path parent = Objects.requireNonNull(usual.getParent());
+        if (!Files.isDirectory(parent) || !Files.isReadable(parent)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(parent)) {
+            return all.filter(
+                            one -> one.equals(usual) || one.toString().startsWith(usual + CHANGED))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static boolean holdsInput(Path folder) {
+        try {
+            Path real = folder.toRealPath();
+            return InputFiles.all().stream().anyMatch(input -> input.startsWith(real));
+        } catch (IOException brokenLink) {
+            return false;
+        }
+    }
+}
