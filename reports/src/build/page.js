@@ -362,7 +362,11 @@ var Route;
  */
 var Spot;
 
-/** @typedef {{slot: number, term: number, committed: boolean}} */
+/**
+ * A column of a log is empty if its slot comes after the log's last slot.
+ *
+ * @typedef {{slot: number, last: number, term: number, committed: boolean}}
+ */
 var LogCell;
 
 /** @typedef {{name: string, leftNanos: number, share: number}} */

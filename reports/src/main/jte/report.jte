@@ -28,7 +28,7 @@
 <meta name="twitter:card" content="summary_large_image">
 @endif
 <link rel="icon" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E%3Cpath d='M8 3h16l8 13-8 13H8L0 16z' fill='%2316191d'/%3E%3Cpath d='M16 8v9l6 4' stroke='%23ffd21f' stroke-width='3' fill='none'/%3E%3C/svg%3E">
-<title>${page.question()} – ${page.imprint().source()}</title>
+<title>${page.question().isEmpty() ? "" : page.question() + " – "}${page.imprint().source()}</title>
 @template.style(inlined = inlined)
 <script>$unsafe{Inlined.FIRST}</script>
 </head>

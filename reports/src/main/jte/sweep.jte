@@ -16,7 +16,7 @@
 <body>
 <a class="skip" href="#answer">Skip to the table of results</a>
 <header class="answer">
-<p class="kicker">Anachron · ${page.title()}</p>
+<p class="kicker">Anachron · ${page.title()}@if(!inlined.site().isEmpty()) · <a href="${inlined.site()}index.html">Back to the course</a>@endif</p>
 <h1>${page.question()}</h1>
 !{var story = page.summary().design().story();}
 @if(!story.text().isEmpty())<p class="lead">${story.text()}</p>@endif

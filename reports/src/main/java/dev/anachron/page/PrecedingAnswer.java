@@ -33,6 +33,7 @@ final class PrecedingAnswer {
                 .filter(one -> one.command().key().equals(wrong.command().key()))
                 .filter(one -> !marked.contains(one.id()))
                 .reduce((earlier, later) -> later)
+                .filter(one -> !(one.isRead() && Value.isEmpty(one.value())))
                 .map(one -> {
                     List<Step> steps = new ArrayList<>(List.of(step(one)));
                     steps.addAll(why.steps());
@@ -43,10 +44,11 @@ final class PrecedingAnswer {
 
     private static Step step(Operation operation) {
         String node = operation.servedBy() == null ? "" : " from " + operation.servedBy();
-        boolean found = operation.isRead() && !Value.NIL.equals(operation.value());
+
         String text = "All is well: " + operation.client() + " got an answer" + node + " after "
                 + Texts.span(operation.latencyNanos())
-                + (found ? ", with the value " + Value.brief(operation.value()) : "") + ".";
+                + (operation.isRead() ? ", with the value " + Value.brief(operation.value()) : "")
+                + ".";
         return Step.of(operation.returnedNanos(), operation.id(), text, List.of());
     }
 }

@@ -25,6 +25,7 @@ final class ScriptLinker {
 
     private final UnaryOperator<String> sources;
     private final Set<String> modules = new HashSet<>();
+    private final List<String> importing = new ArrayList<>();
     private final Set<String> names = new LinkedHashSet<>();
     private final StringBuilder script = new StringBuilder();
 
@@ -45,11 +46,17 @@ final class ScriptLinker {
                 + linker.script + "})();\n";
     }
 
-    /** As in ECMAScript, a module runs after those that it imports, unless they are waiting for it. */
+    /** A module runs after the modules that it imports, so imports may form no circle. */
     private void add(String module) {
+        if (importing.contains(module)) {
+            throw new IllegalStateException(String.join(
+                            " → ", importing.subList(importing.indexOf(module), importing.size()))
+                    + " → " + module + " is a circle of imports");
+        }
         if (!modules.add(module)) {
             return;
         }
+        importing.add(module);
         List<String> exported = new ArrayList<>();
         StringBuilder body = new StringBuilder();
         for (String line : code(sources.apply(module))) {
@@ -63,6 +70,7 @@ final class ScriptLinker {
                 body.append(plain ? SPACED.matcher(line).replaceAll("") : line).append('\n');
             }
         }
+        importing.remove(module);
         for (String name : exported) {
             if (!names.add(name)) {
                 throw new IllegalStateException(

@@ -93,9 +93,10 @@ function fitting(cells, letters, width) {
 function log(cells) {
   const colours = TERM_COLOURS;
   return cells.length === 0 ? null : sketch('span', { class: 'entries' }, [
-    ...cells.map((cell, key) => sketch('i', { key, class: cell.committed ? 'committed' : '',
+    ...cells.filter(cell => cell.slot <= cell.last).map((cell, key) => sketch('i', { key, class: cell.committed ? 'committed' : '',
       style: cell.term < 0 ? '' : '--term:' + colours[cell.term % colours.length] }, cell.term < 0 ? '' : String(cell.term))),
-    cells[0].slot > 1 ? sketch('small', { class: 'position' }, '#' + cells[cells.length - 1].slot) : null]);
+    ...cells.filter(cell => cell.slot > cell.last).map(cell => sketch('span', { key: 'empty ' + cell.slot, class: 'empty' }, '')),
+    cells[0].slot > 1 ? sketch('small', { class: 'position' }, '#' + cells[0].last) : null]);
 }
 
 /**
@@ -150,7 +151,7 @@ function ring(box, timeout) {
 function description(state) {
   const last = state.log[state.log.length - 1];
   return [state.name, state.client && 'client', state.role, state.era, state.value, ...state.badges.map(one => one.text),
-    last && 'log up to ' + last.slot,
+    last && 'log up to ' + last.last,
     state.timeout && (state.timeout.name || 'time-out') + ' in ' + spanText(state.timeout.leftNanos), ...state.notes]
     .filter(Boolean).join(', ');
 }

@@ -83,6 +83,12 @@ export class ClusterParties {
     return STANDING.includes(inside.roleKind(party, at)) ? 'stands' : '';
   }
 
+  /** Finds the last column of a log. Logs whose ends overlap share their columns, so that equal entries stand at equal places. */
+  lastColumn(/** number */ last, /** number */ at) {
+    return Array.from(this.inside.logs.keys(), node => this.inside.last(node, at)).filter(end => end >= last).sort((a, b) => b - a)
+      .reduce((column, end) => (end > column - LOG_ENTRIES ? column : end));
+  }
+
   /**
    * @param {number} node
    * @param {number} at
@@ -92,9 +98,10 @@ export class ClusterParties {
     const last = this.inside.logs.has(node) ? this.inside.last(node, at) : 0;
     const commit = this.inside.mark(node, 'commit', at);
     const cells = [];
-    for (let slot = Math.max(1, last - LOG_ENTRIES + 1); slot <= last; slot++) {
-      const entry = this.inside.entry(node, slot, at);
-      cells.push({ slot, term: entry === null ? NONE : entry.term, committed: slot <= commit });
+    const end = last > 0 ? this.lastColumn(last, at) : 0;
+    for (let slot = Math.max(1, end - LOG_ENTRIES + 1); slot <= end; slot++) {
+      const entry = this.inside.entry(node, Math.min(slot, last), at);
+      cells.push({ slot, last, term: entry === null ? NONE : entry.term, committed: slot <= commit });
     }
     return cells;
   }

@@ -8,6 +8,9 @@ import { StepPlayer } from './lesson-player.js';
 import { copyResults } from './progress.js';
 import { Stage } from './stage.js';
 
+/** A presenter's remote sends these keys. */
+const STEPS_BY_KEY = new Map([['ArrowRight', 1], ['PageDown', 1], ['ArrowLeft', -1], ['PageUp', -1]]);
+
 export class LessonScreen {
   /**
    * @param {!Element} parent
@@ -28,12 +31,32 @@ export class LessonScreen {
     this.number = 0;
     /** @type {!Map<number, number>} by step, the place of the reader's choice */
     this.chosen = new Map();
+    /** @type {!Set<number>} the steps whose answers were shown without a choice */
+    this.revealed = new Set();
     this.root.setAttribute('role', 'main');
     this.chart.tabIndex = 0;
     this.root.addEventListener('keydown', event => event.stopPropagation());
+    this.keys = new AbortController();
+    addEventListener('keydown', event => this.press(event), { capture: true, signal: this.keys.signal });
     this.stage.on(() => this.draw());
     this.size = new ResizeObserver(() => this.stage.changed());
     this.size.observe(this.box);
+  }
+
+  /** At an open question, the forward key shows the answer without a choice. */
+  press(/** !KeyboardEvent */ event) {
+    const by = STEPS_BY_KEY.get(event.key);
+    if (by === undefined || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) {
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+    if (by > 0 && this.asks()) {
+      this.revealed.add(this.number);
+      this.show(this.number);
+    } else if (this.number + by >= 0 && this.number + by <= this.plan.steps.length) {
+      this.show(this.number + by);
+    }
   }
 
   /** @return {!LessonStep} the last one stays in sight beside the score */
@@ -43,7 +66,7 @@ export class LessonScreen {
 
   /** @return {boolean} */
   asks() {
-    return Boolean(this.plan.steps[this.number]?.ask) && !this.chosen.has(this.number);
+    return Boolean(this.plan.steps[this.number]?.ask) && !this.chosen.has(this.number) && !this.revealed.has(this.number);
   }
 
   /** @return {string} empty if there was no question */
@@ -79,8 +102,9 @@ export class LessonScreen {
       return [sketch('h2', {}, ask), context ? sketch('p', { key: 'context' }, context) : null];
     }
     const right = ask && choices[this.chosen.get(this.number)] === answer;
-    return [ask ? sketch('h2', { class: right ? 'good' : 'bad' }, right ? `✓ ${answer}, as you said.` : `✕ The right answer is ‘${answer}’.`) : null,
-      term ? sketch('h2', { class: 'concept' }, term) : null, sketch('p', {}, say)];
+    const verdict = !this.chosen.has(this.number) ? sketch('h2', {}, `The answer is ‘${answer}’.`)
+      : sketch('h2', { class: right ? 'good' : 'bad' }, right ? `✓ ${answer}, as you said.` : `✕ The right answer is ‘${answer}’.`);
+    return [ask ? verdict : null, term ? sketch('h2', { class: 'concept' }, term) : null, sketch('p', {}, say)];
   }
 
   /** @return {!Array<?Sketch>} */
@@ -129,6 +153,7 @@ export class LessonScreen {
 
   /** @return {void} */
   close() {
+    this.keys.abort();
     this.player.stop();
     this.stage.close();
     this.size.disconnect();

@@ -1,9 +1,8 @@
-// Comfort only: the page says everything without it.
+// These helpers only add comfort: the page says everything without them.
 import { session } from './session.js';
 import { forWindows } from './shell.js';
-import { openAtStory } from './start.js';
 
-/** Into the clipboard. A page opened as a file may lack the newer interface. */
+/** Copies a text into the clipboard. A page opened as a file may lack the newer interface. */
 export function copyText(source, button) {
   const range = document.createRange();
   range.selectNodeContents(source);
@@ -21,6 +20,20 @@ export function copyText(source, button) {
   } else {
     plainly();
   }
+}
+
+/** Copies the address of the moment that is shown. */
+export function shareLink(button) {
+  const text = button.textContent;
+  if (!session.takenOver) {
+    session.stage.write();
+  }
+  const address = document.createElement('span');
+  address.textContent = location.href;
+  button.after(address);
+  copyText(address, button);
+  address.remove();
+  setTimeout(() => { button.textContent = text; }, 1500);
 }
 
 function copies(signal) {
@@ -213,7 +226,7 @@ function turnTo(anchor) {
   const film = stage && stage.films.find(one => one.anchor === anchor);
   chooseVariant(anchor);
   if (film && film.story.length > 0) {
-    openAtStory(stage, film);
+    stage.openAtStory(film);
   } else if (film) {
     stage.go(stage.at, { film, selection: null });
   }
@@ -249,7 +262,7 @@ function lands(signal) {
   }, { signal });
 }
 
-/** What works without a player. */
+/** Adds the controls that work without a player. */
 export function furnish(signal) {
   copies(signal);
   translates(signal);

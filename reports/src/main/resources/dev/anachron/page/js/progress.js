@@ -74,6 +74,11 @@ export function resultOf(name) {
   return read(RESULTS)[name];
 }
 
+/** Tells whether a fragment is a solution that this browser has stored. */
+export function isOwnSolution(/** string */ fragment) {
+  return Object.values(read(RESULTS)).some(result => result?.link === location.pathname.split('/').pop() + fragment);
+}
+
 /** @return {string} links to files are relative, since the lecturer's folder is elsewhere */
 export function resultsText() {
   const results = read(RESULTS);

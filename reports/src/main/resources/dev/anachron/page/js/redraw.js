@@ -1,7 +1,7 @@
 // Puts a page that was just computed in the place of this one, around the reader, who stays where he is.
 import { readFilms } from './film.js';
 import { session } from './session.js';
-import { openAtStory, startPage, stopPage } from './start.js';
+import { startPage, stopPage } from './start.js';
 
 const PARTS = ['header.answer', 'main', '#legend'];
 
@@ -96,7 +96,7 @@ function restart(films, old) {
     stage.speed = old.speed;
     stage.film = film;
     if (old.at === old.home && film.story.length > 0) {
-      openAtStory(stage, film);
+      stage.openAtStory(film);
     } else {
       stage.show(old.span[0], old.span[1]);
       stage.go(old.at, { film });

@@ -1,4 +1,26 @@
-// What is open on the page now.
+// The modules share what is open on the page. Each type lists only the members that other modules may use.
+import { Stage } from './stage.js';
 
-/** @type {{theme: string, linked: boolean, stage: ?, experiment: ?, tasks: ?, takenOver: ?, lesson: ?}} */
-export const session = { theme: 'light', linked: false, stage: null, experiment: null, tasks: null, takenOver: null, lesson: null };
+/**
+ * @typedef {{running: boolean, fragment: string, follow: function(string), suspend: function(), resume: function(),
+ *   original: {yaml: string, challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)},
+ *   request: function(): {yaml: string, sets: !Array<string>, seed: (string|undefined)}}}
+ */
+let SharedExperiment;
+
+export const session = {
+  /** @type {string} */
+  theme: 'light',
+  /** @type {boolean} whether the address named the moment that is shown */
+  linked: false,
+  /** @type {?Stage} */
+  stage: null,
+  /** @type {?SharedExperiment} */
+  experiment: null,
+  /** @type {?Object} only tests read the exercises of the editor */
+  tasks: null,
+  /** @type {?{close: function()}} */
+  takenOver: null,
+  /** @type {?{close: function()}} */
+  lesson: null
+};

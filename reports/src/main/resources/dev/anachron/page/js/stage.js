@@ -4,6 +4,10 @@ import { Film } from './film.js';
 
 export const SPEEDS = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3];
 
+export function speedText(speed) {
+  return speed >= 1 ? speed + '× as fast' : Math.round(1 / speed) + '× slower';
+}
+
 export class Stage {
   /**
    * @param {!Array<!Film>} films
@@ -39,7 +43,7 @@ export class Stage {
     return this.cast !== null && this.cast.film === film && this.cast.messages.has(message);
   }
 
-  /** Which step that is, for drawings that depend on it. */
+  /** Names the shown step, for drawings that depend on the step. */
   castKey(film) {
     return this.cast !== null && this.cast.film === film ? ' step ' + this.cast.step : '';
   }
@@ -55,7 +59,7 @@ export class Stage {
   }
 
   /**
-   * Puts the playhead there.
+   * Moves the playhead to a moment.
    *
    * @param {number} nanos
    * @param {{film: (!Film|undefined), selection: (?Chosen|undefined), event: (number|undefined)}=} what
@@ -72,7 +76,7 @@ export class Stage {
     this.changed();
   }
 
-  /** Moves nothing any more. */
+  /** Stops the playhead, and removes all listeners. */
   close() {
     this.playing = false;
     this.listeners = [];
@@ -83,7 +87,7 @@ export class Stage {
     this.changed();
   }
 
-  /** Which stretch of time the views show. */
+  /** Sets the stretch of time that the views show. */
   show(from, to) {
     const length = Math.max(1000, Math.min(to - from, this.end));
     from = Math.max(0, Math.min(from, this.end - length));
@@ -91,7 +95,7 @@ export class Stage {
     this.changed();
   }
 
-  /** Shows more or less of it, around the playhead if that is in sight. */
+  /** Shows more or less time, around the playhead if the playhead is in sight. */
   zoom(factor) {
     const from = this.span[0];
     const length = this.span[1] - from;
@@ -115,6 +119,24 @@ export class Stage {
     this.show(from - margin, to + margin);
   }
 
+  /** Shows all steps of a story that are near a moment in one picture. */
+  showStoryNear(/** !Film */ film, /** number */ nanos) {
+    const times = film.story.map(one => one.atNanos).filter(at => Math.abs(at - nanos) < 600e6);
+    this.closeTo(Math.min(nanos, ...times), Math.max(nanos, ...times));
+  }
+
+  /** Goes to the beginning of a film's story. */
+  openAtStory(/** !Film */ film) {
+    this.film = film;
+    if (film.tell) {
+      film.tell(0, false);
+    } else {
+      this.showStoryNear(film, film.story[0].atNanos);
+      this.go(film.story[0].atNanos, { film });
+    }
+    this.home = this.at;
+  }
+
   /** Shows another moment than a step's: then nothing belongs to a step. */
   leave() {
     this.cast = null;
@@ -129,7 +151,7 @@ export class Stage {
     }
   }
 
-  /** What an event is about. */
+  /** Finds the message, operation or fault of an event. */
   selectionOf(event) {
     const film = this.film;
     const link = film.events.link[event];

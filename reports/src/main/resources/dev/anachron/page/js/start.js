@@ -9,7 +9,7 @@ import { addStory } from './tale.js';
 import { addPlayer, openAddress, revealPlayer } from './transport.js';
 import { IS_EMPTY, VIEWS } from './views.js';
 
-/** What was started until now ends with this. */
+/** Aborting this controller ends everything that the page has started. */
 let life = new AbortController();
 
 /**
@@ -27,7 +27,7 @@ function watchTheme(stage, signal) {
 }
 
 /**
- * Views are drawn while they are on the screen, or nearly; returned is what draws one in any case.
+ * Views are drawn while they are on the screen, or nearly. The returned function draws the view in any case.
  *
  * @param {!Film} film
  * @param {!Stage} stage
@@ -122,10 +122,10 @@ function link(section, film, stage, signal) {
       const id = Number(sentence.dataset.op === undefined ? -1 : sentence.dataset.op);
       if (film.rowOf.has(id)) {
         stage.film = film;
-        showWith(stage, film, nanos);
+        stage.showStoryNear(film, nanos);
         stage.go(nanos, { film, selection: { kind: 'operation', film, id } });
       } else {
-        showWith(stage, film, nanos);
+        stage.showStoryNear(film, nanos);
         stage.go(nanos, { film, selection: null });
       }
     };
@@ -153,24 +153,11 @@ function linkBlamed(section, film, stage, signal) {
       const id = isFault ? Number(name.dataset.fault)
         : film.messages.number.indexOf(Number(name.dataset.message));
       stage.film = film;
-      showWith(stage, film, nanos);
+      stage.showStoryNear(film, nanos);
       stage.go(nanos, { film, selection: id < 0 ? null
         : { kind: isFault ? 'fault' : 'message', film, id } });
     }, { signal });
   });
-}
-
-/**
- * All sentences of the explanation in one picture, if they are not too far apart.
- *
- * @param {!Stage} stage
- * @param {!Film} film
- * @param {number} nanos
- */
-function showWith(stage, film, nanos) {
-  const times = film.story.map(one => one.atNanos)
-    .filter(at => Math.abs(at - nanos) < 600e6);
-  stage.closeTo(Math.min.apply(null, times.concat(nanos)), Math.max.apply(null, times.concat(nanos)));
 }
 
 /**
@@ -214,23 +201,6 @@ function firstFilm(films) {
   const section = firstVariant();
   const asks = document.documentElement.dataset.lesson === 'true' || location.hash === '#predict';
   return films.find(film => asks ? film.story.length > 0 : section !== null && film.anchor === section.id) || films[0];
-}
-
-/**
- * Goes to the beginning of a film's story, which is its home until the reader leaves it.
- *
- * @param {!Stage} stage
- * @param {!Film} film
- */
-export function openAtStory(stage, film) {
-  stage.film = film;
-  if (film.tell) {
-    film.tell(0, false);
-  } else {
-    showWith(stage, film, film.story[0].atNanos);
-    stage.go(film.story[0].atNanos, { film });
-  }
-  stage.home = stage.at;
 }
 
 /** Ends all that was started, and leaves the page as it was written. */
@@ -288,7 +258,7 @@ export function startPage(films, open) {
     session.linked = openAddress(stage);
     stage.film = session.linked ? stage.film : firstFilm(films);
     if (!session.linked && stage.film.story.length > 0) {
-      openAtStory(stage, stage.film);
+      stage.openAtStory(stage.film);
     }
   }
   offerLesson(stage, signal);
@@ -299,7 +269,7 @@ export function startPage(films, open) {
   performance.mark('ready');
 }
 
-/** What works before the films are read. */
+/** Starts the parts of the page that work before the films are read. */
 export function preparePage() {
   furnish(life.signal);
   landInFold();

@@ -31,10 +31,7 @@ export function playCounterattack(run, parent) {
     const steps = [{ film: 0, from: stops[0], to: stops[0], term: 'Your setting stops your attack. Watch this one.', say: 'The cluster keeps your setting.' },
       ...stops.slice(1).map((to, i) => ({ film: 0, from: stops[i], to, say: happenings(film, stops[i], to) }))]
       .map(step => ({ ...step, plain: run.plain ?? undefined }));
-    const { invoked, returned } = film.operations;
-    const answers = Array.from(invoked.keys()).filter(row => invoked[row] > stops[0] && returned[row] <= attack.untilNanos)
-      .slice(-run.challenge.atMost).map(row => film.operationText(row)).join('; then ');
-    const harm = run.plain ? run.words['goal'] + (answers && ` ${answers}.`) : promises.find(one => one.status === 'invalid')?.reason;
+    const harm = run.plain ? run.words['goal'] : promises.find(one => one.status === 'invalid')?.reason;
     const screen = new LessonScreen(parent, [film], { title: run.challenge.title, steps, links: [], moved: () => {},
       leave: () => {
         screen.close();

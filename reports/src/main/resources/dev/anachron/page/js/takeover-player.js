@@ -1,8 +1,7 @@
 // The bar that moves the playhead of a run that was taken over. Unlike the page's, it names no later event.
 import { button, sketch } from './elements.js';
 import { secondsText } from './film.js';
-import { SPEEDS, Stage } from './stage.js';
-import { speedText } from './transport.js';
+import { speedText, SPEEDS, Stage } from './stage.js';
 
 const MILLI = 1e6;
 /** A step shows a message after this share of its way, so that it is still in flight. */

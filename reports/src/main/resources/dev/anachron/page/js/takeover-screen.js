@@ -4,13 +4,13 @@ import { saveFile } from './editor.js';
 import { button, make, patch, sketch } from './elements.js';
 import { onwardLinks } from './lesson.js';
 import { copyResults } from './progress.js';
+import { shareLink } from './page.js';
 import { session } from './session.js';
 import { TakeOver } from './takeover.js';
 import { ActionPanel } from './takeover-actions.js';
 import { playCounterattack } from './takeover-counterattack.js';
 import { TakeOverPlayer } from './takeover-player.js';
 import { VerdictPanel } from './takeover-verdict.js';
-import { shareLink } from './transport.js';
 
 const LEGEND = 'The ring around a node is its running timer, whose name is in small type. Cells are the last entries of its log, with their terms.';
 
@@ -43,6 +43,7 @@ export class TakeOverScreen {
     this.countered = null;
     this.drawn = { film: null, view: null };
     this.dialog.setAttribute('aria-label', this.title);
+    document.title = this.challenge?.title ?? document.title;
     this.dialog.addEventListener('keydown', event => this.press(/** @type {!KeyboardEvent} */ (event)));
     this.dialog.addEventListener('close', () => this.leave());
     this.box.addEventListener('pointerdown', () => this.run?.pause());

@@ -1,5 +1,6 @@
 // The ways into a run that is taken over: the player, a link, an exercise, and the playground's idle clusters.
 import { make, press } from './elements.js';
+import { isOwnSolution } from './progress.js';
 import { session } from './session.js';
 import { TakeOver } from './takeover.js';
 import { TakeOverScreen } from './takeover-screen.js';
@@ -45,7 +46,7 @@ function follow(fragment, state) {
   const { challenge, yaml: start } = session.experiment.original;
   if (fragment.startsWith('#take=')) {
     open('A run that was taken over', () => TakeOver.read(fragment)
-      .then(link => (challenge ? { ...link, start } : link)), '', state !== 'own');
+      .then(link => (challenge ? { ...link, start } : link)), '', state !== 'own' && !isOwnSolution(fragment));
   } else if (challenge) {
     open('', () => Promise.resolve({ start, plan: { settings: [], actions: [] }, atNanos: challenge.fromNanos }));
   } else {

@@ -2,17 +2,18 @@
 import { NONE } from './codes.js';
 import { press } from './elements.js';
 import { Film } from './film.js';
-import { atEnd } from './page.js';
+import { atEnd, shareLink } from './page.js';
 import { Stage } from './stage.js';
-import { shareLink } from './transport.js';
 
 const APART = 12e6;
 const BEFORE = 6e6;
 const SOON = 1e6;
 const LASTS = 1500;
+/** A link rounds its moment to microseconds. */
+const ROUNDING = 500;
 
 /**
- * What is seen with a step: the operation that it is about, or the moment and what led to it.
+ * Finds the stretch of time that a step shows: its operation, or its moment with the time just before.
  *
  * @param {!Film} film
  */
@@ -116,6 +117,8 @@ export function addStory(section, film, stage, signal) {
   const spans = stretches(film);
   let current = 0;
   let turn = 0;
+  /** The story last moved the playhead to this moment. At any other moment, the story follows the playhead. */
+  let placed = NaN;
   const row = document.createElement('p');
   row.className = 'turns';
   const back = press(row, '‹ Back', () => { tell(current - 1, true); });
@@ -123,7 +126,10 @@ export function addStory(section, film, stage, signal) {
   next.className = 'next';
   const count = document.createElement('span');
   row.appendChild(count);
-  const share = press(row, 'Copy link to this step', () => shareLink(share));
+  const share = press(row, 'Copy link to this step', () => {
+    tell(Math.max(0, current), false);
+    shareLink(share);
+  });
   share.className = 'share';
   items[0].parentElement.before(row);
   atEnd(signal, () => { row.remove(); });
@@ -137,9 +143,22 @@ export function addStory(section, film, stage, signal) {
         item.removeAttribute('aria-current');
       }
     });
-    back.disabled = current === 0;
+    back.disabled = current <= 0;
     next.disabled = current === items.length - 1;
-    count.textContent = (current + 1) + ' of ' + items.length;
+    count.textContent = current < 0 ? 'Before step 1' : (current + 1) + ' of ' + items.length;
+  }
+
+  function followPlayhead() {
+    if (stage.film !== film || stage.at === placed) {
+      return;
+    }
+    placed = NaN;
+    const step = film.story.map(one => one.atNanos <= stage.at + ROUNDING).lastIndexOf(true);
+    if (step !== current) {
+      current = step;
+      stage.leave();
+      mark();
+    }
   }
 
   /** Shows a step; what leads to it plays first, if asked for. */
@@ -157,18 +176,22 @@ export function addStory(section, film, stage, signal) {
     stage.show(span.from - margin, span.to + margin);
     const selection = film.rowOf.has(sentence.operation)
       ? { kind: 'operation', film, id: sentence.operation } : null;
+    const go = nanos => {
+      stage.go(nanos, { film, selection });
+      placed = stage.at;
+    };
     if (!plays || from >= sentence.atNanos || matchMedia('(prefers-reduced-motion: reduce)').matches) {
-      stage.go(sentence.atNanos, { film, selection });
+      go(sentence.atNanos);
       return;
     }
+    go(from);
     const begun = performance.now();
     const frame = now => {
-      if (mine !== turn || signal.aborted || stage.playing) {
+      if (mine !== turn || signal.aborted || stage.playing || stage.at !== placed) {
         return;
       }
       const share = Math.max(0, Math.min(1, (now - begun) / LASTS));
-      stage.go(share === 1 ? sentence.atNanos : from + (sentence.atNanos - from) * share,
-        { film, selection });
+      go(share === 1 ? sentence.atNanos : from + (sentence.atNanos - from) * share);
       if (share < 1) {
         requestAnimationFrame(frame);
       }
@@ -185,6 +208,7 @@ export function addStory(section, film, stage, signal) {
     }, { signal });
   });
   mark();
+  stage.on(followPlayhead);
   film.tell = tell;
   film.turn = by => {
     tell(Math.max(0, Math.min(items.length - 1, current + by)), true);

@@ -1,9 +1,9 @@
 // The bar at the foot of the window, the keys, and the address of a moment.
 import { Film, momentText } from './film.js';
 import { toggleLesson } from './lesson.js';
-import { atEnd, chooseVariant, copyText, land } from './page.js';
+import { atEnd, chooseVariant, land, shareLink } from './page.js';
 import { session } from './session.js';
-import { SPEEDS, Stage } from './stage.js';
+import { SPEEDS, Stage, speedText } from './stage.js';
 import { takeOver } from './takeover-start.js';
 
 const KEYS = [
@@ -31,10 +31,6 @@ function button(bar, glyph, label, act) {
   one.addEventListener('click', act);
   bar.appendChild(one);
   return one;
-}
-
-export function speedText(speed) {
-  return speed >= 1 ? speed + '× as fast' : Math.round(1 / speed) + '× slower';
 }
 
 /**
@@ -328,20 +324,6 @@ function keys(stage, signal) {
   }, { signal });
 }
 
-/** Copies the address of the moment that is shown. */
-export function shareLink(button) {
-  const text = button.textContent;
-  if (!session.takenOver) {
-    session.stage.write();
-  }
-  const address = document.createElement('span');
-  address.textContent = location.href;
-  button.after(address);
-  copyText(address, button);
-  address.remove();
-  setTimeout(() => { button.textContent = text; }, 1500);
-}
-
 /**
  * The moment in the address: {@code #variant-1@3.204310s}.
  *
@@ -370,7 +352,7 @@ function addressed(stage, signal) {
   };
 
   function address() {
-    return '#' + stage.film.anchor + '@' + momentText(stage.at)
+    return '#' + stage.film.anchor + '@' + momentText(stage.at) + stepInAddress(stage)
       + (session.experiment ? session.experiment.fragment : '');
   }
 
@@ -381,6 +363,11 @@ function addressed(stage, signal) {
     }
   }, { signal });
   atEnd(signal, () => { clearTimeout(timer); });
+}
+
+/** Several steps of a story can have the same moment, and a moment alone stands for the last of them. */
+function stepInAddress(/** !Stage */ { cast, film, at }) {
+  return cast?.film === film && film.story[cast.step + 1]?.atNanos === at && film.story[cast.step].atNanos === at ? '/' + (cast.step + 1) : '';
 }
 
 /**
@@ -420,7 +407,7 @@ function refuse(name, films) {
  * @param {!Stage} stage
  */
 export function openAddress(stage) {
-  const parts = /^#([^@&]+)@(\d+(?:\.\d+)?)s(?:&.*)?$/.exec(location.hash.replace(/%40/, '@'));
+  const parts = /^#([^@&]+)@(\d+(?:\.\d+)?)s(?:\/(\d+))?(?:&.*)?$/.exec(location.hash.replace(/%40/, '@'));
   const film = parts && stage.films.find(one => one.anchor === parts[1]);
   refuse(parts && !film && !/&yaml=/.test(location.hash) ? parts[1] : '', stage.films);
   if (!film) {
@@ -430,6 +417,10 @@ export function openAddress(stage) {
   stage.film = film;
   stage.closeTo(nanos - 200e6, nanos + 100e6);
   stage.go(nanos, { film });
+  const step = Number(parts[3]) - 1;
+  if (film.tell && Math.abs(film.story[step]?.atNanos - nanos) <= 1000) {
+    film.tell(step, false);
+  }
   revealPlayer(film);
   return true;
 }

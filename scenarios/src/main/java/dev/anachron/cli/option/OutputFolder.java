@@ -70,7 +70,7 @@ public final class OutputFolder {
     private static boolean holdsInput(Path folder) {
         try {
             Path real = folder.toRealPath();
-            return InputFiles.all().stream().anyMatch(input -> input.startsWith(real));
+            return InputFiles.all().stream().anyMatch(input -> input.startsWith(real)) || InputFiles.changesCopyOf(folder);
         } catch (IOException brokenLink) {
             return false;
         }

@@ -191,6 +191,7 @@ public final class SiteCommand extends Subcommand {
                     && fitting().containsKey(lesson.scenario())
                     && !sources.containsKey("lesson-" + lesson.scenario())) {
                 LessonScript script = LessonScript.read(steps);
+                script.notices().forEach(terminal().err()::println);
                 scripts.put(lesson.scenario(), script);
                 for (LessonScript.Step step : script.steps()) {
                     String name = step.experiment();
@@ -281,7 +282,11 @@ public final class SiteCommand extends Subcommand {
                 throw usage(syllabus + ": " + page.challenge().scenario() + ": " + flaw);
             }
             if (ReportPage.runs() && !sources.containsKey(page.name())) {
-                pages.add(page.withCounterattacks());
+                ChallengePage attacked = page.withCounterattacks();
+                pages.add(attacked);
+                if (syllabus != null) {
+                    terminal().err().println(attacked.unbeaten());
+                }
             }
         }
         return pages;

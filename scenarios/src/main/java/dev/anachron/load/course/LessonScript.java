@@ -5,17 +5,18 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.section.MessageTypes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.text.Resources;
 import dev.anachron.text.UnreadableFileException;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** A lesson that plays a small scenario step by step. */
-public record LessonScript(String title, Scenario scenario, List<Step> steps) {
+public record LessonScript(
+        String title, Scenario scenario, List<Step> steps, List<String> notices) {
     private static final String WHAT = "a lesson's steps";
     private static final String SHIPPED = "/dev/anachron/run/course/lessons/";
     private static final List<String> STEP_KEYS = List.of(
@@ -109,7 +111,8 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
             problems.add(fields.placeOf("steps"), "no steps; expected at least one");
         }
         problems.throwIfAny();
-        return new LessonScript(title, scenario, List.copyOf(steps.subList(1, steps.size())));
+        return new LessonScript(
+                title, scenario, List.copyOf(steps.subList(1, steps.size())), problems.notices());
     }
 
     /** The scenario is written in place, or in a file beside the steps. */
@@ -126,6 +129,21 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
         }
         return ScenarioLoader.loadPart(source, Tree.mappingOf(written, fields.placeOf("scenario")))
                 .scenario();
+    }
+
+    /** A label may name a type of message with its answer, as in {@code VoteReply: yes}. */
+    private static void noticeUnknown(Tree.Entry label, Scenario scenario, Problems problems) {
+        String type = label.key().split(":", -1)[0];
+        List<String> known = scenario.variants().stream()
+                .flatMap(one -> MessageTypes.ofNodes(one.setup().cluster().protocol()).stream())
+                .distinct()
+                .toList();
+        if (!known.isEmpty() && !known.contains(type)) {
+            problems.notice(
+                    label.place(),
+                    "no message between nodes is called " + Text.quoted(type) + "; expected one of "
+                            + String.join(", ", known));
+        }
     }
 
     private static Step step(Fields fields, Step before, Scenario scenario) {
@@ -151,7 +169,10 @@ public record LessonScript(String title, Scenario scenario, List<Step> steps) {
                         "'messages'",
                         "labels such as { Replicate: copy }",
                         problems)
-                .forEach(one -> messages.put(one.key(), Tree.textOf(one.value())));
+                .forEach(one -> {
+                    noticeUnknown(one, scenario, problems);
+                    messages.put(one.key(), Tree.textOf(one.value()));
+                });
         String ask = fields.read("ask", String::strip, "");
         List<String> choices = fields.find("choices") == null
                 ? List.of("Yes", "No")

@@ -3,7 +3,6 @@ package dev.anachron.load.knob;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
-
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -81,6 +80,13 @@ final class KnobScale {
         return low.unit().isEmpty();
     }
 
+    boolean contains(String text) throws Malformed {
+        Quantity value = Quantity.of(text);
+        return value.unit().equals(low.unit())
+                && value.number().compareTo(low.number()) >= 0
+                && value.number().compareTo(high.number()) <= 0;
+    }
+
     /** Both ends, the scenario's own value, and round values between them. */
     List<String> values(String own) throws Malformed {
         Quantity value = Quantity.of(own);
@@ -88,8 +94,7 @@ final class KnobScale {
             throw new Malformed("the scenario has " + Text.quoted(own)
                     + " here, which has another unit than the range");
         }
-        if (value.number().compareTo(low.number()) < 0
-                || value.number().compareTo(high.number()) > 0) {
+        if (!contains(own)) {
             throw new Malformed("the scenario has " + Text.quoted(own)
                     + " here, which is outside the range; expected one that holds it");
         }

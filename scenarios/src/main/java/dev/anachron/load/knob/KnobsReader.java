@@ -84,6 +84,32 @@ public final class KnobsReader {
         return knobs;
     }
 
+    /** The paths of the knobs that do not offer the scenario's present value. */
+    public static List<String> exceeded(Mapping root) {
+        KnobsReader reader = new KnobsReader(root, unused -> new Problems(), new Problems());
+        List<String> paths = new ArrayList<>();
+        for (Tree item : Fields.items(root.value(KEY))) {
+            Mapping knob = Tree.mappingOf(item, item.place());
+            String path = Tree.textOf(knob.value("path")).strip();
+            Tree value = reader.valueAt(null, path);
+            if (value == null || !offers(knob, TreeWriter.flow(value))) {
+                paths.add(path);
+            }
+        }
+        return paths;
+    }
+
+    private static boolean offers(Mapping knob, String value) {
+        try {
+            return Fields.items(knob.value("choices")).stream()
+                            .map(TreeWriter::flow)
+                            .anyMatch(value::equals)
+                    || KnobScale.of(Tree.textOf(knob.value("range"))).contains(value);
+        } catch (Malformed notInARange) {
+            return false;
+        }
+    }
+
     private @Nullable Knob knob(Fields fields) {
         String path = fields.require("path", "faults.1.for", String::strip, "");
         String label = fields.require("label", "Length of the cut", String::strip, "");

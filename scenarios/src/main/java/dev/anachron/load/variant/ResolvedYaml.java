@@ -14,7 +14,6 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +44,7 @@ public final class ResolvedYaml {
                 tree = Changes.apply(tree, change, problems);
             }
         }
-        for (String list : List.of("script", "faults")) {
+        for (String list : List.of("script", "faults", "nemesis")) {
             if (Tree.textOf(tree.value(list)).equals("none")) {
                 tree = tree.without(list);
             }
@@ -58,7 +57,7 @@ public final class ResolvedYaml {
      * {@code run:} names the variants. Knobs are omitted, since their settings may have changed.
      */
     public static Mapping scenario(Mapping root, List<Plan> plans, List<Plan> selected) {
-        Mapping tree = root.without("run").without(KnobsReader.KEY);
+        Mapping tree = WrittenFor.withinKnobs(root).without("run").without(KnobsReader.KEY);
         if (plans.size() > 1) {
             List<Entry> variants = new ArrayList<>();
             for (Plan plan : selected) {

@@ -2,6 +2,7 @@ package dev.anachron.load.variant;
 
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
@@ -11,7 +12,6 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record WrittenFor(List<String> fingerprints) {
 
-    /** For a text that fits no set-up in its file. */
+    /** This value marks a text that fits no set-up in its file. */
     public static final WrittenFor NONE = new WrittenFor(List.of("none"));
 
     private static final String SEED = "seed";
@@ -79,6 +79,20 @@ public record WrittenFor(List<String> fingerprints) {
                 && fingerprints.contains(ofAnswer(root, variant));
     }
 
+    /** Takes the paths whose knobs are exceeded out of {@code answer-survives}, since the author vouches only for a knob's range. */
+    static Mapping withinKnobs(Mapping root) {
+        List<String> exceeded = KnobsReader.exceeded(root);
+        List<String> paths =
+                survived(root, new Problems()).stream().map(Fields.Word::text).toList();
+        List<String> kept = paths.stream()
+                .filter(path ->
+                        exceeded.stream().noneMatch(knob -> (knob + ".").startsWith(path + ".")))
+                .toList();
+        return kept.equals(paths)
+                ? root
+                : root.with(TREES.entry(ScenarioReader.ANSWER_SURVIVES, kept));
+    }
+
     /** The line for a file. */
     public String line() {
         return ScenarioReader.WRITTEN_FOR + ": " + text()
@@ -98,11 +112,11 @@ public record WrittenFor(List<String> fingerprints) {
         return fingerprint(variant, RUN);
     }
 
-    /** It includes the expectations, since only they check the answer against a changed run. */
+    /** This fingerprint includes the expectations, since only they check the answer against a changed run. */
     private static String ofAnswer(Mapping root, Mapping variant) {
         Problems ignored = new Problems();
         Mapping open = variant;
-        for (Fields.Word path : survived(root, ignored)) {
+        for (Fields.Word path : survived(withinKnobs(root), ignored)) {
             open = Changes.apply(open, TREES.entry(path.text(), "any"), ignored);
         }
         return fingerprint(open, Stream.concat(RUN.stream(), Stream.of(EXPECT)).toList());

@@ -15,7 +15,6 @@ import dev.anachron.teach.takeover.AttackSearch;
 import dev.anachron.teach.takeover.ChallengeJudge;
 import dev.anachron.teach.takeover.Counterattack;
 import dev.anachron.teach.takeover.TakenOver;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +23,7 @@ import java.util.Map;
 /**
  * The page of a "Break it" exercise.
  *
- * @param name that of its file, without the extension
+ * @param name the name of its file, without the extension
  * @param start the scenario that readers take over
  */
 public record ChallengePage(
@@ -55,6 +54,19 @@ public record ChallengePage(
     public ChallengePage withCounterattacks() throws InvalidScenarioException {
         List<Counterattack> found = AttackSearch.of(challenge, start);
         return new ChallengePage(AttackSearch.beaten(challenge, found), name, start, found);
+    }
+
+    /** Tells the author which choices may count as solutions. */
+    public String unbeaten() {
+        List<String> choices = challenge.combinations().stream()
+                .filter(one -> !challenge.isBeaten(one))
+                .map(one -> "\n  " + String.join(", ", one))
+                .toList();
+        return "In the exercise '" + challenge.title() + "', "
+                + (choices.isEmpty()
+                        ? "an attack beat every choice, so nobody can solve it."
+                        : "no attack beat these choices; each counts if the cluster still serves:"
+                                + String.join("", choices));
     }
 
     public String file() {

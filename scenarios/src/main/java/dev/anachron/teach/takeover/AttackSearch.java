@@ -13,15 +13,16 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
 import dev.anachron.text.Place;
-
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
 /**
- * Attacks each choice of settings of an exercise: with the author's actions, with variations of them, and with random ones.
- * An attack counts by the rule for readers: some other choice must withstand it.
+ * Attacks each choice of settings of an exercise: with {@link SplitAttacks}, with the author's actions, with variations of them, and with random ones.
+ * Any other attack than a split counts by the rule for readers: some other choice must withstand it.
  */
 public final class AttackSearch {
     private static final Trees TREES = new Trees(Place.option(""));
@@ -44,10 +45,11 @@ public final class AttackSearch {
         this.standing = new ArrayList<>(challenge.combinations());
     }
 
-    /** At most one attack for each choice; the same ones each time. */
+    /** Finds at most one attack for each choice, and the same attacks each time. */
     public static List<Counterattack> of(Challenge challenge, String start)
             throws InvalidScenarioException {
         AttackSearch search = new AttackSearch(challenge, start);
+        search.trySplits();
         search.tryVariations(challenge.solution().stream()
                 .map(change -> Tree.mappingOf(
                         Objects.requireNonNull(SetOption.parse(change, new Problems()))
@@ -62,6 +64,33 @@ public final class AttackSearch {
             }
         }
         return List.copyOf(search.found);
+    }
+
+    /** Quorums that need not overlap are no remedy, even if the exercise offers no better quorums or no partitions. */
+    private void trySplits() {
+        if (!setup.cluster().service(setup.cluster().shards().all().get(0)).leaderless()) {
+            return;
+        }
+        SplitAttacks splits = new SplitAttacks(setup.cluster().nodes(), challenge.fromNanos());
+        List<Tree.Mapping> reads = onePerClient(ActionKind.READ, 2);
+        for (Tree.Mapping write : onePerClient(ActionKind.WRITE, 1)) {
+            for (List<Tree.Mapping> lines : reads.stream()
+                    .flatMap(read -> splits.with(write, read).stream())
+                    .toList()) {
+                for (List<String> settings : List.copyOf(standing)) {
+                    if (judge(lines).reachesByStaleRead(settings, end(lines))) {
+                        keep(lines, settings);
+                    }
+                }
+            }
+        }
+    }
+
+    private List<Tree.Mapping> onePerClient(ActionKind kind, int clients) {
+        Map<String, Tree.Mapping> byClient = new LinkedHashMap<>();
+        possible(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream().flatMap(List::stream)
+                .forEach(line -> byClient.putIfAbsent(Tree.textOf(line.value("client")), line));
+        return byClient.values().stream().limit(clients).toList();
     }
 
     /** With other settings another node may lead, and everything may take longer. */
@@ -104,8 +133,8 @@ public final class AttackSearch {
         return index < 0 ? tree : TREES.of(nodes.get((index + turn) % nodes.size()));
     }
 
-    private boolean wins(List<Tree.Mapping> lines, List<String> settings) {
-        long untilNanos = Math.min(
+    private long end(List<Tree.Mapping> lines) {
+        return Math.min(
                 setup.durationNanos(),
                 AFTERWARDS_NANOS
                         + lines.stream()
@@ -113,16 +142,23 @@ public final class AttackSearch {
                                         + Counterattack.nanos(line, "for"))
                                 .max()
                                 .orElse(0));
+    }
+
+    private boolean wins(List<Tree.Mapping> lines, List<String> settings) {
         try {
-            if (judge(lines).attack(settings, untilNanos) != ChallengeJudge.Result.REACHED) {
+            if (judge(lines).attack(settings, end(lines)) != ChallengeJudge.Result.REACHED) {
                 return false;
             }
         } catch (InvalidScenarioException e) {
             return false; // some values exclude each other, and a variation may outlast the run
         }
-        standing.remove(settings);
-        found.add(new Counterattack(settings, lines, untilNanos));
+        keep(lines, settings);
         return true;
+    }
+
+    private void keep(List<Tree.Mapping> lines, List<String> settings) {
+        standing.remove(settings);
+        found.add(new Counterattack(settings, lines, end(lines)));
     }
 
     /** A choice that is beaten may withstand an attack by luck, which does not make that attack fair. */
@@ -143,7 +179,7 @@ public final class AttackSearch {
         long atNanos = challenge.fromNanos();
         for (int left = Math.min(challenge.atMost(), ACTIONS_AT_MOST); left > 0; left--) {
             atNanos += SimTime.millis(random.pick(PAUSES_MILLIS));
-            List<List<Tree.Mapping>> kinds = possible(lines, settings, atNanos);
+            List<List<Tree.Mapping>> kinds = possible(challenge.actions(), lines, settings, atNanos);
             if (kinds.isEmpty()) {
                 break;
             }
@@ -160,9 +196,8 @@ public final class AttackSearch {
         return lines;
     }
 
-    /** What a reader could begin at this moment, by kind. */
-    private List<List<Tree.Mapping>> possible(
-            List<Tree.Mapping> lines, List<String> settings, long atNanos) {
+    /** Lists the actions that a reader could begin at this moment, by kind. */
+    private List<List<Tree.Mapping>> possible(List<ActionKind> kinds, List<Tree.Mapping> lines, List<String> settings, long atNanos) {
         Offers offers;
         try {
             TakenOver scenario = judge(lines).with(settings);
@@ -181,7 +216,7 @@ public final class AttackSearch {
                 all.add(TREES.map("at", offers.at(), "partition", List.of(List.of(party), nodes)));
             }
         });
-        return challenge.actions().stream()
+        return kinds.stream()
                 .map(kind ->
                         all.stream().filter(line -> ActionKind.of(line) == kind).toList())
                 .filter(some -> !some.isEmpty())

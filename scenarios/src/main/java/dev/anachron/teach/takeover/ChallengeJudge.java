@@ -1,6 +1,7 @@
 package dev.anachron.teach.takeover;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.course.ActionKind;
@@ -11,7 +12,6 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Setup;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -57,7 +57,7 @@ public record ChallengeJudge(
         return attack(List.of(), atNanos);
     }
 
-    /** The same against a cluster with these settings. */
+    /** Judges the actions against a cluster with these settings. */
     Result attack(List<String> chosen, long atNanos) throws InvalidScenarioException {
         if (!isAllowed()) {
             return Result.NOT_ALLOWED;
@@ -73,6 +73,18 @@ public record ChallengeJudge(
             }
         }
         return Result.UNAVOIDABLE;
+    }
+
+    /** Whether the actions reach the goal with a stale read, whatever other settings would do. */
+    boolean reachesByStaleRead(List<String> chosen, long atNanos) {
+        try {
+            TakenOver attacked = with(chosen);
+            Judged judged = attacked.judge(attacked.until(atNanos, overseer).run());
+            return judged.met()
+                    && Staleness.of(judged.dossier()).stream().anyMatch(read -> read.stale());
+        } catch (InvalidScenarioException e) {
+            return false; // some values exclude each other
+        }
     }
 
     private boolean withstands(

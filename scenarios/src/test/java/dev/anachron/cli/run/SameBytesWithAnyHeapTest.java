@@ -100,7 +100,7 @@ class SameBytesWithAnyHeapTest {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         ShortTranscript transcript = new ShortTranscript(new Terminal(out, out, false), report);
-        transcript.printDetails();
+        transcript.print(true);
         transcript.printAnswer();
         Map<String, String> outputs = new TreeMap<>(Map.of("terminal", text.toString()));
         for (var file : ResultFiles.ofPage(Runs.shown(report), "", PAGE).entrySet()) {

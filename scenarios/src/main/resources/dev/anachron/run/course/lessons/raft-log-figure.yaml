@@ -6,9 +6,9 @@ scenario:
   network: { latency: 10ms }
   clients: [{ name: ann, sees: n1, retry: 1s, timeout: 300ms }, { name: bob, sees: n2 }]
   script:
-    - { at: 300ms, client: ann, write: { x: 1 } }
-    - { at: 1100ms, client: ann, write: { x: 2 } }
-    - { at: 1800ms, client: bob, write: { x: 3 } }
+    - { at: 300ms, client: ann, write: { x: 7 } }
+    - { at: 1100ms, client: ann, write: { x: 8 } }
+    - { at: 1800ms, client: bob, write: { x: 9 } }
   faults:
     - { at: 50ms, timeout: n1 }
     - { at: 1s, for: 2s, partition: [[n1, ann], [n2, n3, bob]] }
@@ -20,13 +20,13 @@ steps:
     from: 900ms
     to: 1050ms
     say: All three logs have the same two entries of term 1. Again, a partition cuts off the leader n1 and ann.
-  - ask: ann writes 2 at n1. What happens to her entry?
+  - ask: ann writes 8 at n1. What happens to her entry?
     choices: [It is committed, It waits in the log]
     answer: It waits in the log
     to: 1450ms
-    say: No majority has it, so its box stays dashed and x stays 1. ann gets no answer.
+    say: No majority has it, so its box stays dashed and x stays 7. ann gets no answer.
   - to: 2200ms
-    say: n2 wins term 2. It commits its empty entry, and bob's write of 3. Now the logs disagree about the third entry.
+    say: n2 wins term 2. It commits its empty entry, and bob's write of 9. Now the logs disagree about the third entry.
   - to: 2950ms
     say: After another time-out, n3 wins term 3 and adds its empty entry. It does not know how much of its log n1 has.
   - messages: { AppendEntries: copy, AppendReply: answer }
@@ -44,6 +44,6 @@ steps:
     say: n1 keeps the two entries that match. Its third has another term than the leader's, so n1 deletes it and takes the leader's entries.
   - ask: Did the store keep every acknowledged write?
     answer: Yes
-    say: ann's 2 was never acknowledged. A new leader has all committed entries, so a repair deletes none of them.
+    say: ann's 8 was never acknowledged. A new leader has all committed entries, so a repair deletes none of them.
   - term: Log matching
     say: If two logs have an entry of the same term in the same place, they are equal up to there. That is why checking one entry is enough.

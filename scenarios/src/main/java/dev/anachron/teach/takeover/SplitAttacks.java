@@ -1,0 +1,44 @@
+package dev.anachron.teach.takeover;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.text.Place;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes at some nodes and reads at the others. For every R + W ≤ N, one of these attacks gives a stale read (Gifford, 1979). */
+record SplitAttacks(List<NodeId> nodes, long fromNanos) {
+    private static final Trees TREES = new Trees(Place.option(""));
+    private static final long GAP_NANOS = SimTime.millis(100);
+    private static final long READ_NANOS = SimTime.millis(1100);
+
+/** A read that repairs needs W nodes in its second round, so the partition may also end this long after the read began. */
+private static final List<Long> HEALING_MILLIS = List.of(0L, 2L, 5L, 13L, 32L, 80L, 200L);
+
+    /** Lists the attacks for each number of nodes that get the write. */
+    List<List<Tree.Mapping>> with(Tree.Mapping write, Tree.Mapping read) {
+        List<String> names = nodes.stream().map(NodeId::name).toList();
+        List<List<Tree.Mapping>> attacks = new ArrayList<>();
+        for (int size = 1; size < names.size(); size++) {
+            List<String> writing = names.subList(0, size);
+            List<String> reading = names.subList(size, names.size());
+            Tree.Mapping first = write.with(TREES.entry("at", after(GAP_NANOS)))
+                    .with(TREES.entry("asks", writing.get(0)));
+            Tree.Mapping second = read.with(TREES.entry("at", after(READ_NANOS)))
+                    .with(TREES.entry("asks", reading.get(0)));
+            Tree.Mapping split = TREES.map("at", after(0), "partition", List.of(writing, reading));
+attacks.add(List.of(split, first, second));
+for (long millis : HEALING_MILLIS) {
+attacks.add(List.of(split.with(TREES.entry("for", Quantities.durationText(READ_NANOS + SimTime.millis(millis)))), first, second));
+}
+        }
+        return attacks;
+    }
+
+    private String after(long nanos) {
+        return Quantities.durationText(fromNanos + nanos);
+    }
+}
