@@ -45,7 +45,11 @@ final class GeneratedAnswer {
                 && shown.violations().isEmpty()) {
             return List.of();
         }
-        String where = report.variants().size() > 1 ? "in ‘" + shown.name() + "’, " : "";
+        // An author's name for a variant, such as 'read-committed', may no longer describe it.
+        String changed =
+                report.sets().isEmpty() || told.changed().isEmpty() ? "" : " with your change";
+        String where =
+                report.variants().size() > 1 ? "in ‘" + shown.name() + "’" + changed + ", " : "";
         String result = Texts.sentence(where + ResultSentences.clause(main, shown.subject()));
         String rest = Stream.concat(
                         ResultSentences.otherHarm(main, shown)

@@ -10,9 +10,15 @@ import java.util.stream.Stream;
 /** Chooses the variant that story, answer and first picture are about. */
 record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) {
 
-    /** The scenario as written, unless only others go wrong or do clearly worse. An author's answer says which others count most. */
+    /** Chooses the scenario as written, unless only others go wrong or do clearly worse. An author's answer says which others count most. */
     int index() {
-        List<Integer> all = IntStream.range(0, runs.size()).boxed().toList();
+        // A reader who changes a setting asks about the variants that the change reaches.
+        List<Integer> all = IntStream.range(0, runs.size())
+                .filter(i -> i == 0
+                        || !told.unanswered().contains("")
+                        || told.changed().contains(variants.get(i).name()))
+                .boxed()
+                .toList();
         List<Integer> named = told.answer().stream()
                 .map(Sentence::variants)
                 .flatMap(Collection::stream)
@@ -29,7 +35,7 @@ record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) 
                 .orElse(0);
     }
 
-    /** The greater, the worse for clients. */
+    /** A greater cost is worse for clients. */
     private double cost(int index) {
         Judged judged = runs.get(index);
         String subject = variants.get(index).subject();

@@ -57,17 +57,18 @@ public final class InputFiles implements AutoCloseable {
     }
 
     /** Whether the command changes a copy of the folder's scenario, such as the copy in a kept test. */
-public static boolean changesCopyOf(Path folder) throws IOException {
-Path scenario = folder.resolve(ResultFiles.SCENARIO);
-for (Path input : current().repeated.isEmpty() && Files.exists(scenario) ? all() : List.<Path>of()) {
-if (StoredFolders.haveScenario(input) && Files.mismatch(input, scenario) < 0) {
-return true;
-}
-}
-return false;
-}
+    public static boolean changesCopyOf(Path folder) throws IOException {
+        Path scenario = folder.resolve(ResultFiles.SCENARIO);
+        for (Path input :
+                current().repeated.isEmpty() && Files.exists(scenario) ? all() : List.<Path>of()) {
+            if (StoredFolders.haveScenario(input) && Files.mismatch(input, scenario) < 0) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-/** Refuses to replace a file that is an input. */
+    /** Refuses to replace a file that is an input. */
     static void checkNotAmong(Path file) throws CannotWriteException {
         if (realPaths(Set.of(file)).stream().limit(1).anyMatch(all()::contains)) {
             throw new CannotWriteException("the output would replace " + file

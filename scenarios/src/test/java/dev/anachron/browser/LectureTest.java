@@ -29,8 +29,7 @@ class LectureTest {
             assertThat(opened.page().evaluate(SHOWN)).isEqualTo(-1);
             opened.page().evaluate("Anachron.stage.speed = 3; Anachron.stage.play(true)");
             opened.until("Anachron.stage.at > 2.9e9");
-            assertThat(opened.page().evaluate(SHOWN))
-                    .isEqualTo(opened.in(1, ".tale .why > li").count() - 1);
+            assertThat(opened.in(1, ".tale .why > li.on").textContent()).contains("stale read");
             opened.page()
                     .evaluate(
                             "Anachron.stage.play(false); Anachron.stage.go(Anachron.stage.film.story[2].atNanos - 1000)");

@@ -145,7 +145,7 @@ export function addStory(section, film, stage, signal) {
     });
     back.disabled = current <= 0;
     next.disabled = current === items.length - 1;
-    count.textContent = current < 0 ? 'Before step 1' : (current + 1) + ' of ' + items.length;
+    count.textContent = (current + 1) + ' of ' + items.length;
   }
 
   function followPlayhead() {
@@ -153,7 +153,8 @@ export function addStory(section, film, stage, signal) {
       return;
     }
     placed = NaN;
-    const step = film.story.map(one => one.atNanos <= stage.at + ROUNDING).lastIndexOf(true);
+    const latest = film.story.filter(one => one.atNanos <= stage.at + ROUNDING).pop();
+    const step = film.story.findIndex(one => one.atNanos === latest?.atNanos);
     if (step !== current) {
       current = step;
       stage.leave();

@@ -365,9 +365,9 @@ function addressed(stage, signal) {
   atEnd(signal, () => { clearTimeout(timer); });
 }
 
-/** Several steps of a story can have the same moment, and a moment alone stands for the last of them. */
+/** Several steps of a story can have the same moment, and a moment alone stands for the first of them. */
 function stepInAddress(/** !Stage */ { cast, film, at }) {
-  return cast?.film === film && film.story[cast.step + 1]?.atNanos === at && film.story[cast.step].atNanos === at ? '/' + (cast.step + 1) : '';
+  return cast?.film === film && film.story[cast.step - 1]?.atNanos === at && film.story[cast.step].atNanos === at ? '/' + (cast.step + 1) : '';
 }
 
 /**

@@ -8,6 +8,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.result.InputFiles;
 import dev.anachron.result.StoredFolders;
+import dev.anachron.result.StoredResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,12 @@ public final class OutputFolder {
         return free;
     }
 
+    /** The name of a result's folder if the folder holds a change of the run with this seed, and otherwise the seed. */
+    public static String nameOf(StoredResult result) {
+        String name = String.valueOf(result.folder().getFileName());
+        return name.startsWith(result.seed() + CHANGED) ? name : Long.toString(result.seed());
+    }
+
     private static List<Path> withChanges(Path usual) throws IOException {
         Path parent = Objects.requireNonNull(usual.getParent());
         if (!Files.isDirectory(parent) || !Files.isReadable(parent)) {
@@ -70,7 +77,8 @@ public final class OutputFolder {
     private static boolean holdsInput(Path folder) {
         try {
             Path real = folder.toRealPath();
-            return InputFiles.all().stream().anyMatch(input -> input.startsWith(real)) || InputFiles.changesCopyOf(folder);
+            return InputFiles.all().stream().anyMatch(input -> input.startsWith(real))
+                    || InputFiles.changesCopyOf(folder);
         } catch (IOException brokenLink) {
             return false;
         }

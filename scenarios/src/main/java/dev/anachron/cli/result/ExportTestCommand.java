@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.KeptTest;
@@ -30,7 +31,7 @@ public final class ExportTestCommand extends Subcommand {
     public Integer call() throws Exception {
         StoredResult stored = StoredResult.read(result);
         Path folder = out == null
-                ? Path.of("tests", stored.scenario(), Long.toString(stored.seed()))
+                ? Path.of("tests", stored.scenario(), OutputFolder.nameOf(stored))
                 : out;
         mayReplace(folder);
         KeptTest.keep(stored, folder);

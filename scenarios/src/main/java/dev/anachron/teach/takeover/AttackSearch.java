@@ -88,7 +88,8 @@ public final class AttackSearch {
 
     private List<Tree.Mapping> onePerClient(ActionKind kind, int clients) {
         Map<String, Tree.Mapping> byClient = new LinkedHashMap<>();
-        possible(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream().flatMap(List::stream)
+        possible(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream()
+                .flatMap(List::stream)
                 .forEach(line -> byClient.putIfAbsent(Tree.textOf(line.value("client")), line));
         return byClient.values().stream().limit(clients).toList();
     }
@@ -179,7 +180,8 @@ public final class AttackSearch {
         long atNanos = challenge.fromNanos();
         for (int left = Math.min(challenge.atMost(), ACTIONS_AT_MOST); left > 0; left--) {
             atNanos += SimTime.millis(random.pick(PAUSES_MILLIS));
-            List<List<Tree.Mapping>> kinds = possible(challenge.actions(), lines, settings, atNanos);
+            List<List<Tree.Mapping>> kinds =
+                    possible(challenge.actions(), lines, settings, atNanos);
             if (kinds.isEmpty()) {
                 break;
             }
@@ -197,7 +199,8 @@ public final class AttackSearch {
     }
 
     /** Lists the actions that a reader could begin at this moment, by kind. */
-    private List<List<Tree.Mapping>> possible(List<ActionKind> kinds, List<Tree.Mapping> lines, List<String> settings, long atNanos) {
+    private List<List<Tree.Mapping>> possible(
+            List<ActionKind> kinds, List<Tree.Mapping> lines, List<String> settings, long atNanos) {
         Offers offers;
         try {
             TakenOver scenario = judge(lines).with(settings);

@@ -15,8 +15,8 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
     private static final long GAP_NANOS = SimTime.millis(100);
     private static final long READ_NANOS = SimTime.millis(1100);
 
-/** A read that repairs needs W nodes in its second round, so the partition may also end this long after the read began. */
-private static final List<Long> HEALING_MILLIS = List.of(0L, 2L, 5L, 13L, 32L, 80L, 200L);
+    /** A read that repairs needs W nodes in its second round, so the partition may also end this long after the read began. */
+    private static final List<Long> HEALING_MILLIS = List.of(0L, 2L, 5L, 13L, 32L, 80L, 200L);
 
     /** Lists the attacks for each number of nodes that get the write. */
     List<List<Tree.Mapping>> with(Tree.Mapping write, Tree.Mapping read) {
@@ -30,10 +30,15 @@ private static final List<Long> HEALING_MILLIS = List.of(0L, 2L, 5L, 13L, 32L, 8
             Tree.Mapping second = read.with(TREES.entry("at", after(READ_NANOS)))
                     .with(TREES.entry("asks", reading.get(0)));
             Tree.Mapping split = TREES.map("at", after(0), "partition", List.of(writing, reading));
-attacks.add(List.of(split, first, second));
-for (long millis : HEALING_MILLIS) {
-attacks.add(List.of(split.with(TREES.entry("for", Quantities.durationText(READ_NANOS + SimTime.millis(millis)))), first, second));
-}
+            attacks.add(List.of(split, first, second));
+            for (long millis : HEALING_MILLIS) {
+                attacks.add(List.of(
+                        split.with(TREES.entry(
+                                "for",
+                                Quantities.durationText(READ_NANOS + SimTime.millis(millis)))),
+                        first,
+                        second));
+            }
         }
         return attacks;
     }

@@ -123,8 +123,8 @@ class InputsStayTest {
         assertThat(runInFolder("out/tiny-smallest/1-changed", "duration=2s"))
                 .contains("1-changed-2");
         ran("export-test @out/tiny-smallest/1 --out @kept");
-assertThat(runInFolder("kept", "faults=none")).contains("1-changed-3");
-assertThat(ran("replay @out/tiny-smallest/1").out())
+        assertThat(runInFolder("kept", "faults=none")).contains("1-changed-3");
+        assertThat(ran("replay @out/tiny-smallest/1").out())
                 .contains("broke linearizable", "All events were the same");
     }
 

@@ -45,7 +45,7 @@ public record MeasureWords(String noun, String singular, String clause) {
         count("elections", "election(s)", "# election(s) (were) won");
         count("refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
         count("wake-ups", "notification(s)", "watching clients got # notification(s)");
-        count("woken-at-once", "client(s) woken at once", "one change woke at most # client(s)");
+        count("woken-at-once", "client(s) woken at once", "the busiest change woke # client(s)");
         count("longest-queue", "queued request(s)", "the longest queue at a node had # request(s)");
         count("siblings.max", "value(s) in one answer", "a read returned at most # value(s)");
         count("staleness.versions.max", "missed version(s)", "reads missed at most # version(s)");

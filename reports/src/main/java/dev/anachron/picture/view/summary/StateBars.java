@@ -276,6 +276,18 @@ final class StateBars {
         return cuts;
     }
 
+    /** Whether the picture has a read and a write, and none of its operations shows where this value comes from. */
+    private boolean isUnexplained(String value) {
+        List<DrawnOperation> calls = keyEvents.calls();
+        return calls.stream().anyMatch(one -> one.ok() && one.command() instanceof Command.Read)
+                && calls.stream().anyMatch(one -> one.command() instanceof Command.Write)
+                && calls.stream()
+                        .map(one -> one.command() instanceof Command.Write write
+                                ? write.value()
+                                : one.operation().value())
+                        .noneMatch(shown -> shown.text().equals(value));
+    }
+
     private State state(int party, List<Held> held, long fromNanos, long toNanos) {
         long at = fromNanos + (toNanos - fromNanos) / 2;
         Feat feat = keyEvents.subject().feats().stream()
@@ -300,7 +312,7 @@ final class StateBars {
             if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
                 return new State(
                         reign.outvotedNanos() <= at ? Standing.BELIEVES : Standing.LEADS,
-                        value,
+                        isUnexplained(value) ? "" : value,
                         false);
             }
         }
