@@ -29,14 +29,14 @@ class EarnedNumbersTest {
             idle-clients             | base            | availability    | 0.44  | 0.5
             idle-clients             | patient         | availability    | 0.44  | 0.5
             outage-too-short         | base            | unavailable-for | 50000 | 50000
-            outage-too-short         | base            | availability    | 0.15  | 0.16
-            outage-too-short         | one-alive       | unavailable-for | 49000 | 49000
+            outage-too-short         | base            | availability    | 0.019 | 0.02
+            outage-too-short         | one-alive       | unavailable-for | 1000  | 1000
             outage-too-short         | workload        | unavailable-for | 50000 | 50000
             outage-too-long          | base            | unavailable-for | 2000  | 2300
             outage-too-long          | answered-before | unavailable-for | 2000  | 2300
             primary-forgets          | base            | lost-writes     | 1     | 1
             primary-forgets          | alone           | lost-writes     | 1     | 1
-            counter-with-lost-update | base            | stale-reads     | 24    | 24
+            counter-with-lost-update | base            | stale-reads     | 25    | 25
             text-with-lost-word      | base            | stale-reads     | 13    | 13
             lists-after-power-cut    | base            | stale-reads     | 13    | 13
             register-with-deletions  | base            | stale-reads     | 2     | 2
@@ -109,7 +109,8 @@ class EarnedNumbersTest {
                 "--out",
                 folder.toString());
 
-        assertThat(ran.out()).contains("nothing put lost-writes to the test", "writes 0 of");
+        assertThat(ran.out())
+                .contains("nothing put lost-writes to the test", "none of 1 succeeded");
     }
 
     @Test

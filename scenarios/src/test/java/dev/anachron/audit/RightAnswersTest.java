@@ -64,13 +64,13 @@ class RightAnswersTest {
         rings-by-two-clocks             | true-clocks          | linearizable holds
         disk-from-a-backup              | new-member           | linearizable holds, durability holds
         no-answer-at-all                | base                 | availability 0
-        client-that-waits               | base                 | unavailable-for 49004.06ms
+        client-that-waits               | base                 | unavailable-for 1000ms
         like-counter                    | quorum               | sequential violated
         use-cases                       | quorums              | read-your-writes violated
         concurrent-writers              | dotted               | sequential violated
         how-many-liars                  | two-of-four          | durability holds, lost-writes 0
         recovery-rules                  | diff-without-trunc   | durability holds, lost-writes 0
-        raft-session-token              | epoch-and-position   | availability 0.999
+        raft-session-token              | epoch-and-position   | availability 0.762
         """)
     void theAnswerIsRight(String scenario, String variant, String answer) throws Exception {
         Judged judged = judged(scenario, variant);

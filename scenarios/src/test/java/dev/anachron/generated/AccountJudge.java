@@ -7,15 +7,16 @@ import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.client.Client;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent;
-
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +29,7 @@ final class AccountJudge implements Judge {
                 .mapToDouble(name -> judged.measure("requests." + name))
                 .sum();
         long skipped = skipped(result);
-        if (sent != result.operations().size()
+        if (sent != result.operations().stream().filter(result::measures).count()
                 || judged.measure("requests.skipped") != (double) skipped
                 || judged.measure("requests.offered") != sent + (double) skipped) {
             findings.defect(
@@ -66,7 +67,8 @@ final class AccountJudge implements Judge {
                                 .load()
                                 .client(fired.node())
                                 .workload()
-                                .contains(fired.atNanos())) {
+                                .contains(fired.atNanos())
+                        && result.window().contains(fired.atNanos())) {
                     ticks.add(fired.number());
                 }
             } else if (event instanceof TraceEvent.Invoked invoked
@@ -83,6 +85,7 @@ final class AccountJudge implements Judge {
 
     /** The mean number of requests under way is their rate times their mean latency. */
     private static void littlesLaw(Result result, Findings findings) {
+        Predicate<Operation> counts = one -> one.ok() && result.measures(one);
         double areaMillis = 0;
         long sinceNanos = 0;
         int underWay = 0;
@@ -90,10 +93,10 @@ final class AccountJudge implements Judge {
             areaMillis += underWay * SimTime.toMillis(event.atNanos() - sinceNanos);
             sinceNanos = event.atNanos();
             if (event instanceof TraceEvent.Invoked one
-                    && result.operations().get(one.operation()).ok()) {
+                    && counts.test(result.operations().get(one.operation()))) {
                 underWay++;
             } else if (event instanceof TraceEvent.Completed one
-                    && result.operations().get(one.operation()).ok()) {
+                    && counts.test(result.operations().get(one.operation()))) {
                 underWay--;
             }
         }

@@ -1,6 +1,7 @@
 package dev.anachron.generated;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
@@ -8,7 +9,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.States;
-
+import dev.anachron.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,16 +29,14 @@ final class NumbersJudge implements Judge {
                 result.operations().stream().filter(Operation::ok).toList();
         List<Operation> reads = answered.stream().filter(Operation::isRead).toList();
         Map<String, Double> counted = new HashMap<>();
-        latencies("latency.read", reads.stream(), counted);
+        latencies("latency.read", reads.stream().filter(result::measures), counted);
         latencies(
                 "latency.write",
-                answered.stream().filter(one -> !one.isRead() && !one.command().locks()),
+                answered.stream()
+                        .filter(result::measures)
+                        .filter(one -> !one.isRead() && !one.command().locks()),
                 counted);
-        counted.put(
-                "messages-per-operation",
-                answered.isEmpty()
-                        ? Double.NaN
-                        : result.run().messages().sent() / (double) answered.size());
+        counted.put("messages-per-operation", messagesPerOperation(answered, result));
         if (!reads.isEmpty()) {
             counted.put(
                     "siblings.max",
@@ -77,6 +76,20 @@ final class NumbersJudge implements Judge {
                     "constant-total is violated in a serializable run",
                     result.reason("constant-total"));
         }
+    }
+
+    private static double messagesPerOperation(List<Operation> answered, Result result) {
+        Interval window = result.window();
+        long operations = answered.stream()
+                .filter(one -> window.contains(one.returnedNanos()))
+                .count();
+        long outside = result.run().trace().events().stream()
+                .filter(event ->
+                        event instanceof TraceEvent.Sent && !window.contains(event.atNanos()))
+                .count();
+        return operations == 0
+                ? Double.NaN
+                : (result.run().messages().sent() - outside) / (double) operations;
     }
 
     private static void latencies(

@@ -89,8 +89,12 @@ final class PairsJudge implements Judge {
         Dossier with = new Dossier(other.history(), other.trace());
         Dossier without = new Dossier(busy, other.trace());
         findings.count(Count.PAIR);
-        if (Result.measure("availability", with)
-                        > Result.measure("availability", without) + ROUNDING
+        // Among scripts alone every step counts for availability, so the new one does, too.
+        boolean workloads = busy.byClient().keySet().stream()
+                .anyMatch(client -> with.load().client(client).workload().nanos() > 0);
+        if ((workloads
+                        && Result.measure("availability", with)
+                                > Result.measure("availability", without) + ROUNDING)
                 || Result.measure("unavailable-for", with)
                         < Result.measure("unavailable-for", without)) {
             findings.defect(

@@ -1,6 +1,7 @@
 package dev.anachron.generated;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
@@ -31,6 +32,16 @@ record Result(Document document, Loaded loaded, Judged judged) {
 
     Run run() {
         return judged.run();
+    }
+
+    Interval window() {
+        return judged().dossier().load().measuring().window();
+    }
+
+    boolean measures(Operation operation) {
+        return judged().dossier()
+                .load()
+                .measures(operation.client(), Math.max(0, operation.invokedNanos()));
     }
 
     List<Operation> operations() {

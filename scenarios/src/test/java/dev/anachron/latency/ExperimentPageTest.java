@@ -58,7 +58,7 @@ class ExperimentPageTest {
                         "network latency (ms)",
                         "twin: It runs longer.")
                 .containsOnlyOnce("How slow?")
-                .containsOnlyOnce("went from")
+                .containsOnlyOnce("No setting clearly")
                 .containsOnlyOnce("<figure")
                 .doesNotContain("<table", "network.latency", "latency.read");
         assertThat(page).contains("by percentile").doesNotContain("<section id=");

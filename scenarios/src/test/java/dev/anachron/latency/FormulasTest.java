@@ -307,7 +307,8 @@ class FormulasTest {
         near(warm.of("latency.write.p50"), 4 + WORK, 0.1);
         near(warm.of("latency.write.p99"), 4.95, 2);
         assertThat(warm.of("availability")).isEqualTo(1);
-        assertThat(Experiment.of("warm-up", "base", "measure.until=2s").measure("availability"))
+        assertThat(Experiment.of("warm-up", "base", "measure.from=0s", "measure.until=2s")
+                        .measure("availability"))
                 .isLessThan(0.95);
     }
 

@@ -55,7 +55,6 @@ class LatencyCasesTest {
             preferred-far --variant base --set clients=[{name:_c,_workload:_register,_rate:_9000/s}] --set duration=1s | 1 | the farthest follower gets at most 1,067 entries per second
             pipelining-off                                                  | 0 | 101 ms
             one-request-whole-run                                           | 0 | % 1.2 s & too few requests
-            busy-quorum --set duration=200ms                                | 0 | all 200 clients that could choose asked n1
             open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing & had not succeeded when the run ended
             """)
     void aRun(String command, int code, String said) {

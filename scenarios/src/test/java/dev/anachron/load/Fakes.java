@@ -19,7 +19,6 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.workload.Workloads;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,6 +44,7 @@ final class Fakes {
                     Setting.number("snapshot-every", "1000", ""),
                     Setting.nodes("members", "0", ""),
                     Setting.flag("pre-vote", "false", ""),
+                    Setting.flag("preferred-starts", "false", ""),
                     Setting.flag("tell-commit", "false", ""),
                     Setting.share("late-commits", "0%", ""),
                     Setting.names("bugs", List.of("commit-old-term", "forget-vote"), "")));

@@ -132,6 +132,7 @@ class GoodScenarioTest {
                         false,
                         "bugs",
                         List.of()))
+                .with("preferred-starts", false)
                 .with("tell-commit", false)
                 .with("late-commits", 0.0);
     }

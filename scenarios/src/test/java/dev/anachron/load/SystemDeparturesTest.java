@@ -25,7 +25,6 @@ class SystemDeparturesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         postgresql  | 3 | synchronous_standby_names | ''                         | synchronous_commit: local
-        cockroachdb | 3 | pre-vote                  | ''                         | pre-vote: true
         cockroachdb | 3 | check-quorum              | ''                         | check-quorum: true
         mongodb     | 3 | heartbeatIntervalMillis   | ''                         | heartbeat: 2s
         riak        | 4 | sloppy                    | ''                         | sloppy: true

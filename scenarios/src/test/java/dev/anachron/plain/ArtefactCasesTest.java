@@ -48,7 +48,7 @@ class ArtefactCasesTest {
         run   | mongo-late-commit             | base [^‘]* n3 answered 1. told
         run   | postgresql-standby-down       | PostgreSQL replicates asynchronously by default
         run   | primary-reads-stale           | (r reads [^%]* 0 % .*){2}
-        run   | standby-reads-ask-the-primary | (reader reads [^%]* [19][09][.\\d]+ % .*){4}(kept [^.]*monotonic-reads.*){4}
+        run   | standby-reads-ask-the-primary | (reader reads [^%]* 99[.\\d]* % .*){4}(kept [^.]*monotonic-reads.*){4}
         run   | slow-is-not-silent            | longest wait .* 30. ms .* if it fails or waits 150 ms
         """)
     void theResultIsThatOfTheStore(String command, String name, String pattern) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EveryLevelTest {
     /**
      * The columns after the levels: reads stay in the region; reads work with a node down; writes do; reads work in a region that
-     * has been cut off for half a minute or longer. "one" holds only beside one node, and "two" unless that node is down.
+     * has been cut off for half a minute or longer. "one" holds only beside one node, and "two" in the other two cases.
      */
     private static final String TABLE = """
             protocol: raft           | strong quorum                        | no  | yes | yes | no
@@ -75,9 +75,9 @@ class EveryLevelTest {
             system: mongodb          | nearest                              | yes | yes | yes | yes
             system: mongodb          | linearizable                         | no  | yes | yes | no
             system: mysql            | source                               | one | two | two | one
-            system: mysql            | replica                              | yes | yes | two | yes
+            system: mysql            | replica                              | two | yes | two | two
             system: postgresql       | primary                              | one | two | two | one
-            system: postgresql       | standby                              | yes | yes | two | yes
+            system: postgresql       | standby                              | two | yes | two | two
             system: redis            | master                               | one | yes | yes | one
             system: redis            | replica                              | yes | yes | yes | yes
             system: riak             | one                                  | yes | yes | yes | yes

@@ -30,12 +30,12 @@ class ResultThenCauseTest {
             retry-storm         | n1 could not keep up with requests and their retries | n1 paused | were delayed
             closed-lag          | was stale, .* a copy at least 3 s old | r asked n3 | 2@1. r got
             only-a-follower     | The median write took over 1 s | may not ask the leader n1 | later, either
-            late-replay         | of reads were stale. .* only 100 ms | 53.2 % | 74 stale reads
+            late-replay         | of reads were stale. .* only 100 ms | 100 % of reads | 74 stale reads
             shared-round        | The median read took | took 26 ms | NextOperation
             bounded-untested    | No read was answered after | at least 4.0 s | despite
             stalled-follower    | Reads were stale by | why reads were | 17 stale reads instead
             stalled-leader      | There was nothing to measure | from n1 yet (926 ms | after 917 ms
-            paused-follower     | The slowest write took | an outage of 2.7 s | a write waited 14.1 ms
+            paused-follower     | The slowest write took | served 35.1 % of the time | a write waited 14.1 ms
             blackout            | The store was linearizable. But an outage | kept linearizable | reads were answered
             failover            | Clients were served .* The leader n1 went down, and n2 took over 145 ms later | c's retry timer | RetryDue
             isolated-leader     | The longest outage .* The leader n1 was cut off | Without the partition | unavailable-for

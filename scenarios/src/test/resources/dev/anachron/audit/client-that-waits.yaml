@@ -1,5 +1,5 @@
 name: client-that-waits
-question: Does an outage last until the next answer, however late the client asks again?
+question: Does an outage end where the script stops looking, however late the client asks again?
 duration: 60s
 cluster: { protocol: raft, nodes: 3 }
 clients: [ { name: c1 } ]

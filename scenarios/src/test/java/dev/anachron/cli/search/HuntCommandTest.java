@@ -133,7 +133,8 @@ class HuntCommandTest {
                     "--out",
                     folder.resolve("run" + finding).toString());
             assertThat(run.code()).as(run.err()).isZero();
-            assertThat(run.out()).contains("n1 failed ", "Fragile.java:", "n exception in a node");
+            assertThat(run.out())
+                    .contains("n1 failed ", "Fragile.java:", "A node threw an exception.");
             assertThat(Ran.of("replay", out.resolve(finding).toString(), "--with", with)
                             .code())
                     .isZero();

@@ -40,10 +40,13 @@ class TerminalTest {
 
     @Test
     void aRunFitsOnAScreen() {
-        assertThat(ran("run", "dethroned-leader", "--no-report").lines())
-                .as("lines, without the one that names the report")
-                .hasSizeLessThan(40)
-                .allMatch(line -> line.length() <= 100);
+        String out = ran("run", "dethroned-leader", "--no-report");
+        int table = out.indexOf("\nvariant ") + 1;
+        assertThat(out.lines()).allMatch(line -> line.length() <= 100);
+        assertThat(out.substring(0, table).lines()).as("the story").hasSizeBetween(1, 24);
+        assertThat(out.substring(table).lines())
+                .as("the table of five variants and the answer")
+                .hasSizeLessThan(50);
     }
 
     @Test

@@ -122,7 +122,7 @@ class OutagesTest {
                 .last()
                 .extracting(Evidence::text)
                 .asString()
-                .endsWith("Without the pause at 1.600 s: a client got no answer for 784 ms, too.");
+                .endsWith("Without the pause at 1.600 s: the longest outage was 784 ms, too.");
     }
 
     /** Without the pause, only the last 200 ms have no answer, but that outage never ends. */

@@ -74,7 +74,7 @@ class SamplingTest {
     @Test
     void aRunWithoutAnAnswerDecidesNothing() throws Exception {
         Scenario.Variant variant =
-                variant(DETHRONED.replace("timeout: n1", "crash: [leader, all]"));
+                variant(DETHRONED.replace("10ms, timeout: n1", "0ms, crash: [leader, all]"));
         Sampling sampling = new Sampling(
                 "s", variant.setup(), Simulation.run(variant.setup(), 1), Optional.of(List.of()));
 
