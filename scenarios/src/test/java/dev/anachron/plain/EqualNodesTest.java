@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class EqualNodesTest {
     private static final String CLIENTS =
-            "clients: [{ name: c, count: 2, workload: %s, rate: 20/s }]\n";
+            "clients: [{ name: c, count: %d, workload: %s, rate: 20/s }]\n";
 
     /** These protocols decide one value or order events, and serve no workload. */
     private static final List<String> WITHOUT_CLIENTS = List.of("generals", "clocks");
@@ -57,6 +57,8 @@ class EqualNodesTest {
         int nodes = store.endsWith("pbft")
                 ? 4
                 : store.endsWith("redis") ? 6 : store.endsWith("lock") ? 2 : 3;
+        // A second client would queue for the lock, and any long wait counts as an outage.
+        int clients = store.endsWith("lock") ? 1 : 2;
         String workload = store.endsWith("lock")
                 ? "lock"
                 : store.endsWith("transactions")
@@ -64,7 +66,8 @@ class EqualNodesTest {
                         : store.endsWith("gossip") ? "counter" : "register";
         return run(
                 "duration: " + (store.endsWith("lab-store") ? 20 : 4) + "s\ncluster: { " + store
-                        + ", nodes: " + nodes + " }\n" + CLIENTS.formatted(workload) + more,
+                        + ", nodes: " + nodes + " }\n" + CLIENTS.formatted(clients, workload)
+                        + more,
                 seed);
     }
 

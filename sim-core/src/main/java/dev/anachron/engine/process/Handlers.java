@@ -133,6 +133,9 @@ public final class Handlers {
         for (int i = 0; i < done.factCount; i++) {
             recorder.noted(process.party, withLead(done.facts[i]));
         }
+        if (recorder.load.seeksLeader() && process.party.isNode() && state().leads()) {
+            recorder.load.leads(process.id);
+        }
         for (int i = 0; i < done.timerCount; i++) {
             process.timers.setOrCancel(done.timers[i], done.delaysNanos[i]);
         }

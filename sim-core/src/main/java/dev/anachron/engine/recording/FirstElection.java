@@ -26,6 +26,8 @@ final class FirstElection {
     private long latestNanos;
     private int candidaciesLeft;
     private boolean asked;
+    private boolean redirected;
+    private boolean notesRoles;
 
     /** @param loaded the time that is measured if the start counts */
     FirstElection(Setup setup, Interval loaded) {
@@ -52,12 +54,25 @@ final class FirstElection {
         }
     }
 
+    void redirected() {
+        redirected = true;
+    }
+
+    /** Whether clients look for a leader that no fact will announce. */
+    boolean needsStates() {
+        return redirected && !notesRoles && !leaderless.isEmpty();
+    }
+
     /** Whether the cluster runs from this role on. */
     boolean endsWith(NodeId node, Fact.Role role, long atNanos) {
+        notesRoles = true;
         candidaciesLeft -= role.stands() ? 1 : 0;
-        boolean first = role.leads()
-                && leaderless.remove(Objects.requireNonNullElse(
-                                shards.home(node), shards.all().get(0))
+        return role.leads() && endsWithLeader(node, atNanos);
+    }
+
+    boolean endsWithLeader(NodeId node, long atNanos) {
+        boolean first = leaderless.remove(
+                Objects.requireNonNullElse(shards.home(node), shards.all().get(0))
                         .name());
         if (first && leaderless.isEmpty()) {
             // A request that takes longer still was not waiting for the election.

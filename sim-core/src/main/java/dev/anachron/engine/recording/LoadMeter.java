@@ -11,6 +11,7 @@ import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.workload.Workload;
 import java.util.ArrayList;
@@ -104,6 +105,17 @@ public final class LoadMeter {
         }
     }
 
+    /** A store that notes no roles shows its first leader only in that node's state. */
+    public boolean seeksLeader() {
+        return start != null && start.needsStates();
+    }
+
+    public void leads(NodeId node) {
+        if (start != null && start.endsWithLeader(node, loop.nowNanos())) {
+            beginWindow();
+        }
+    }
+
     /** Forgets all counts, except the work that nodes have begun and not yet done. */
     private void beginWindow() {
         window = new Interval(loop.nowNanos(), window.toNanos());
@@ -173,6 +185,9 @@ public final class LoadMeter {
     }
 
     public void arrived(Party party, Message message, boolean waitsForFlushes) {
+        if (start != null && message instanceof Response.Redirect) {
+            start.redirected();
+        }
         if (message instanceof Request request
                 && party.isNode()
                 && request.command().readsOnly()
