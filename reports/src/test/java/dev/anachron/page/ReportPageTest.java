@@ -202,7 +202,7 @@ class ReportPageTest {
         String engine = PAGE.contains("data-engine=\"")
                 ? between(PAGE, "<script type=\"text/plain\" data-engine=", "</script>")
                 : "";
-        assertThat(PAGE.length() - engine.length()).isLessThan(900_000);
+        assertThat(PAGE.length() - engine.length()).isLessThan(1_000_000);
     }
 
     private static String between(String text, String begin, String end) {

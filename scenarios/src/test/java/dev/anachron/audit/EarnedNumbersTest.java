@@ -60,7 +60,7 @@ class EarnedNumbersTest {
                         .draw(RightAnswersTest.judged("stale-cart", "base"))
                         .heading()
                         .title())
-                .startsWith("1 read was stale");
+                .startsWith("1 of 1 reads were stale");
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +36,7 @@ final class AvailabilityJudge implements Judge {
         List<Long> down = timesWithoutNode(result);
         List<Long> waits = result.operations().stream()
                 .filter(one -> showsOutage(one, endNanos))
-                .map(one -> waitNanos(one, Math.min(endNanos, nextCallNanos(one, result))))
+                .map(one -> measuredNanos(one, one, result))
                 .toList();
         long clients = result.operations().stream()
                 .map(one -> one.client().owner())
@@ -137,13 +136,18 @@ final class AvailabilityJudge implements Judge {
             }
             if (!one.ok() && one.returnedNanos() != SimTime.NEVER) {
                 failures.add(one);
-                longest = Math.max(
-                        longest,
-                        Math.min(one.returnedNanos(), nextCallNanos(one, result))
-                                - failures.get(0).invokedNanos());
+                longest = Math.max(longest, measuredNanos(failures.get(0), one, result));
             }
         }
         return longest;
+    }
+
+    /** The measured time from one request until a later one ends or is superseded. */
+    private static long measuredNanos(Operation first, Operation last, Result result) {
+        long untilNanos = Math.min(last.returnedNanos(), nextCallNanos(last, result));
+        return result.window()
+                .overlapNanos(
+                        first.invokedNanos(), Math.min(untilNanos, result.run().simulatedNanos()));
     }
 
     /** Only an open client calls again while it waits, and the new request then shows whether it is served. */

@@ -51,7 +51,7 @@ final class ContradictionsJudge implements Judge {
 
     private static void charts(Judged judged, Findings findings) {
         String staleness = new StalenessChart().draw(judged).heading().title();
-        if (staleness.contains("out of date") != (judged.measure("stale-reads") > 0)) {
+        if (staleness.contains("stale, by up to") != (judged.measure("stale-reads") > 0)) {
             findings.defect("the chart contradicts stale-reads", staleness);
         }
         String availability = new AvailabilityChart().draw(judged).heading().subtitle();

@@ -47,7 +47,7 @@ class SummaryCasesTest {
         write-all-pause        | % 1.. s .* 100 % 0 ms
         follower-returns       | % 2\\d\\d ms .* 100 % 0 ms
         delay-spike            | % 2.. s
-        etcd-two-down          | % [23].. s
+        etcd-two-down          | % [34].. s
         primary-crash          | % 4\\d\\d ms
         zab-leader             | The longest outage was 3\\d\\d ms. The leader n3 was paused
         copies-never-agree     | untested: convergence .* add 'final-reads'. Nothing tested convergence

@@ -13,6 +13,7 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import java.util.function.Function;
 
 /** Writes drawings as SVG. Colours follow the page, and so its dark mode; without a page they are those of PNG. */
 public final class Svg {
+    private static final int MANY_DOTS = 20;
+
     private final StringBuilder out = new StringBuilder();
     private final String id;
     private int plots;
@@ -118,6 +121,16 @@ public final class Svg {
             close("rect", title);
             return;
         }
+        if (mark instanceof Mark.Dots dots
+                && dots.shape() == Shape.CIRCLE
+                && dots.places().size() > MANY_DOTS
+                && mark.style() instanceof Style.Paint paint
+                && paint.pen().fills()
+                && paint.pen() != Pen.PALE
+                && operation < 0) {
+            roundDots(dots, paint, title);
+            return;
+        }
         String data = SvgPath.of(mark);
         if (data.isEmpty()) {
             return;
@@ -131,6 +144,19 @@ public final class Svg {
             attribute("data-op", Integer.toString(operation));
         }
         attribute("d", data);
+        close("path", title);
+    }
+
+    /** A tiny stroke with round ends looks like a filled circle, and takes a quarter of its bytes. */
+    private void roundDots(Mark.Dots dots, Style.Paint paint, String title) {
+        Role role = paint.role();
+        out.append("<path");
+        attribute("class", "role-" + role.text());
+        attribute("stroke", colours.apply(role));
+        attribute("stroke-width", dots.size());
+        attribute("stroke-opacity", Digits.plain(paint.pen().strength(), 2));
+        attribute("stroke-linecap", "round");
+        attribute("d", SvgPath.points(dots.places()));
         close("path", title);
     }
 

@@ -1,9 +1,9 @@
 package dev.anachron.picture.render;
 
 import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
-
 import java.util.List;
 
 /** A mark as the data of one SVG path, which is small and fast even with thousands of dots or bars. */
@@ -54,6 +54,13 @@ final class SvgPath {
                 path.add("L", line.endX(), line.endY());
             }
         }
+        return path.data.toString();
+    }
+
+    /** Some programs do not draw a stroke without length. */
+    static String points(List<Position> places) {
+        SvgPath path = new SvgPath();
+        places.forEach(at -> path.add("M", at.x(), at.y()).add("h.1"));
         return path.data.toString();
     }
 

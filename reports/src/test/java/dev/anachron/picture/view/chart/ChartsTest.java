@@ -121,12 +121,12 @@ class ChartsTest {
     void whoWaitsInVainIsNotServed() {
         assertThat(small("availability").text())
                 .startsWith("""
-                        title: c1 had an outage of 2.5 s, from 4.5 s on
-                        subtitle: Availability · base: at worst 0 %, at 2.6 s
+                        title: Availability · base
+                        subtitle: at worst 0 %, at 2.4 s
                         """)
                 .contains(
-                        "  2.2 100\n  2.4 50\n  2.6 0\n  2.8 0\n  3 0\n  3.2 0\n  3.4 0\n  3.6 0\n")
-                .contains("  4 99.5\n  4.2 100\n  4.4 50\n");
+                        "  2 100\nsteps first\n  2.4 0\n  2.6 0\n  2.8 0\n  3 0\n  3.2 0\n  3.4 0\n  3.6 0\n")
+                .contains("  4 100\n  4.2 100\n  4.4 50\n");
     }
 
     @Test

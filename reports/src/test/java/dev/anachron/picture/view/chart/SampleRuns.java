@@ -19,6 +19,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -55,6 +56,24 @@ public final class SampleRuns {
                 "base", operations, dethroning(), List.of(fault(2, 6, "partition n1 | n2 n3")));
     }
 
+    /** The second of three reads returns a value that was overwritten 1.5 s before. */
+    public static Judged oneStaleRead() {
+        List<Operation> operations = List.of(
+                operation(0, new Command.Write("x", 1), 500, 504, Outcome.OK),
+                read(1, 1000, 1),
+                operation(2, new Command.Write("x", 2), 2496, 2500, Outcome.OK),
+                read(3, 4000, 1),
+                read(4, 7000, 2));
+        return judged(
+                "base", operations, dethroning(), List.of(fault(2, 6, "partition n1 | n2 n3")));
+    }
+
+    private static Operation read(int id, long atMillis, long value) {
+        Command read = new Command.Read("x");
+        return operation(id, read, atMillis, atMillis + 2, Outcome.OK)
+                .part(read, Outcome.OK, Value.of(value));
+    }
+
     /** What a checker would say about {@link #small}. */
     public static List<ReadStaleness> smallStaleness() {
         List<Operation> operations = small().run().history().operations();
@@ -68,12 +87,17 @@ public final class SampleRuns {
     public static Judged busy() {
         RandomStream random = RandomStream.root(7).child("sample");
         List<Operation> operations = new ArrayList<>();
+        Value newest = Value.NIL;
+        Value old = Value.NIL;
         for (int id = 0; id < 900; id++) {
             long at = 11L * id + 3;
             Command command = id % 5 == 0 ? new Command.Write("x", id) : new Command.Read("x");
             double millis = 2 + random.exponential(command.readsOnly() ? 1.5 : 5.0);
             boolean cut = at > 2000 && at < 6000 && id % 9 == 0;
             Outcome outcome = cut ? id % 2 == 0 ? Outcome.INFO : Outcome.FAIL : Outcome.OK;
+            newest = cut || command.readsOnly() ? newest : Value.of(id);
+            old = at > 2400 && at < 6000 ? old : newest;
+            Value seen = id % 2 == 0 ? old : newest;
             operations.add(new Operation(
                     id,
                     new NodeId("c" + (1 + id % 2)),
@@ -82,7 +106,7 @@ public final class SampleRuns {
                     SimTime.millis(at),
                     SimTime.millis(at) + (long) (millis * SimTime.MILLI),
                     outcome,
-                    Value.NIL,
+                    command.readsOnly() && !cut ? seen : Value.NIL,
                     Version.NONE,
                     Version.NONE,
                     N1));
@@ -108,18 +132,7 @@ public final class SampleRuns {
 
     /** Every read of {@link #busy} in the partition that the old leader answered is stale. */
     public static List<ReadStaleness> busyStaleness() {
-        return busy().run()
-                .history()
-                .reads()
-                .map(read -> {
-                    long since = read.invokedNanos() - SimTime.millis(2400);
-                    boolean stale = since > 0
-                            && read.client().name().equals("c1")
-                            && read.invokedNanos() < SimTime.millis(6000);
-                    int missed = (int) (since / SimTime.millis(55)) + 1;
-                    return new ReadStaleness(read, stale ? since : 0, stale ? missed : 0);
-                })
-                .toList();
+        return Staleness.measured(busy().dossier(), "");
     }
 
     /** Verdicts of every kind: monotonic reads broken, and all that implies them; some undecided or idle. */

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.chart.availability;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Interval;
 import dev.anachron.check.measure.AvailableShare;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.engine.Run;
@@ -41,10 +42,17 @@ public final class AvailabilityChart extends AbstractChart implements Chart {
         boolean idle = run.history().operations().isEmpty();
         AvailableShare share = new AvailableShare(judged.dossier(), client -> true);
         Windows windows = Windows.of(run);
-        double[] percent = IntStream.range(0, windows.count())
-                .mapToDouble(i -> 100 * share.between(windows.fromNanos(i), windows.toNanos(i)))
+        // The line leaves out what the number leaves out, such as the first election.
+        Interval measured = judged.dossier().load().measuring().window();
+        double[] shares = IntStream.range(0, windows.count())
+                .mapToObj(i ->
+                        new Interval(windows.fromNanos(i), windows.toNanos(i)).within(measured))
+                .mapToDouble(time -> share.whileActive(time.fromNanos(), time.toNanos()))
                 .toArray();
-        List<Series> series = idle ? List.of() : lines(share, windows);
+        double[] percent = Arrays.stream(shares)
+                .map(one -> Double.isNaN(one) ? 100 : 100 * one)
+                .toArray();
+        List<Series> series = idle ? List.of() : lines(shares, windows);
         return OverTime.figure(
                 run,
                 heading(judged, windows, idle ? new double[0] : percent),
@@ -53,13 +61,11 @@ public final class AvailabilityChart extends AbstractChart implements Chart {
     }
 
     /** The line has gaps while no client is active, since nothing is known of those times. */
-    private static List<Series> lines(AvailableShare share, Windows windows) {
+    private static List<Series> lines(double[] shares, Windows windows) {
         List<Series> lines = new ArrayList<>();
         List<Series.Vertex> steps = new ArrayList<>();
         for (int i = 0; i <= windows.count(); i++) {
-            double served = i == windows.count()
-                    ? Double.NaN
-                    : share.whileActive(windows.fromNanos(i), windows.toNanos(i));
+            double served = i == windows.count() ? Double.NaN : shares[i];
             if (!Double.isNaN(served)) {
                 steps.add(OverTime.at(windows.fromNanos(i), 100 * served));
             } else if (!steps.isEmpty()) {

@@ -23,7 +23,7 @@ public final class SampleStaleness {
     }
 
     public static Figure small() {
-        return new StalenessChart().draw(SampleRuns.small());
+        return new StalenessChart().draw(SampleRuns.oneStaleRead());
     }
 
     /** The comparison of variants, of which only the first has the stale read of the small run. */
