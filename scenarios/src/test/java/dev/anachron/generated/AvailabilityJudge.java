@@ -8,6 +8,7 @@ import dev.anachron.base.Statement;
 import dev.anachron.check.Dossier;
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,13 @@ final class AvailabilityJudge implements Judge {
                 .map(one -> one.client().owner())
                 .distinct()
                 .count();
+        if (Double.isNaN(availability)
+                && longestMillis == 0
+                && down.isEmpty()
+                && waits.isEmpty()
+                && onlyStepsUnderWay(result)) {
+            return;
+        }
         String said = availability + " and " + longestMillis + " ms";
         if (!(availability <= 1 - sum(down) / endNanos + ROUNDING)) {
             findings.defect(
@@ -90,12 +98,26 @@ final class AvailabilityJudge implements Judge {
                 .forEach(object -> findings.compared(Count.OUTAGE, object.type(), outage));
     }
 
+    /** A step that is merely under way at the end says nothing about availability. */
+    private static boolean onlyStepsUnderWay(Result result) {
+        LoadCounts load = result.judged().dossier().load();
+        return result.operations().stream()
+                .allMatch(one -> one.returnedNanos() == SimTime.NEVER
+                        && load.client(one.client()).workload().nanos() == 0);
+    }
+
     /** After a rare request fails, availability estimates the time until the next answer. This is the longest such time. */
     private static long estimatedNanos(Result result) {
         long longest = 0;
         for (Dossier part : result.judged().dossier().parts()) {
             for (List<Operation> own : part.byClient().values()) {
                 Interval workload = part.load().client(own.get(0).client()).workload();
+                // The step that ends a script's outage counts as served from when it was sent.
+                for (int i = 1; workload.nanos() == 0 && i < own.size(); i++) {
+                    if (!own.get(i - 1).ok() && own.get(i).ok()) {
+                        longest = Math.max(longest, own.get(i).latencyNanos());
+                    }
+                }
                 boolean rare = workload.nanos() / own.size() >= 2 * PROMPT_NANOS;
                 for (int i = 0; rare && i < own.size(); i++) {
                     long next = i + 1 < own.size() ? own.get(i + 1).returnedNanos() : SimTime.NEVER;

@@ -138,10 +138,13 @@ final class ClientOutages {
      */
     List<Interval> unavailable() {
         if (workload.nanos() == 0) {
+            // Waiting for the first election is excused, but a step without an answer never counts
+            // as served.
             long runningNanos = part.load().measuring().window().fromNanos();
             return IntStream.range(0, requests.size())
                     .filter(i -> isMissed(requests.get(i))
-                            && requests.get(i).returnedNanos() > runningNanos)
+                            && (!requests.get(i).ok()
+                                    || requests.get(i).returnedNanos() > runningNanos))
                     .mapToObj(this::stepTime)
                     .toList();
         }
