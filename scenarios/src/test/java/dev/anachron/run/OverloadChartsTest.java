@@ -42,9 +42,8 @@ class OverloadChartsTest {
     @Test
     void aQuestionAboutTheTailGetsItsBarsOnOneScale() throws Exception {
         Figure figure = timeSpent(STORM);
-        assertThat(figure.title())
-                .startsWith("The slowest 1% of answered reads spend")
-                .contains("queues in eager");
+        assertThat(figure.title()).isEqualTo("Where the time went");
+        assertThat(((Axis.Lanes) figure.y()).names().get(0)).contains("slowest", "eager");
         assertThat(figure.x().label()).isEqualTo("latency");
         assertThat(length(figure, 0)).isBetween(955.0, 957.0);
         assertThat(length(figure, 1)).isBetween(408.0, 410.0);
@@ -59,7 +58,8 @@ class OverloadChartsTest {
     void aMedianWithoutAnAnswerHasNoBar() throws Exception {
         Figure figure = timeSpent(MEDIAN.replace("duration: 4s", "duration: 7s"));
         assertThat(((Axis.Lanes) figure.y()).names()).contains("typical reads, no result: eager");
-        assertThat(figure.title()).endsWith(" in patient");
+        assertThat(length(figure, 0)).isZero();
+        assertThat(length(figure, 1)).isPositive();
     }
 
     @Test

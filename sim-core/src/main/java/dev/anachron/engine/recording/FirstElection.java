@@ -23,6 +23,7 @@ final class FirstElection {
     private final Shards shards;
     private final Set<String> leaderless = new LinkedHashSet<>();
     private final Set<Integer> waiting = new LinkedHashSet<>();
+    private final Set<NodeId> unserved = new LinkedHashSet<>();
     private long latestNanos;
     private int candidaciesLeft;
     private boolean asked;
@@ -47,8 +48,15 @@ final class FirstElection {
         return !permanent && one.fault().type() != FaultType.TIMEOUT;
     }
 
-    void invoked(int operation, long atNanos) {
-        if (!leaderless.isEmpty() && atNanos < latestNanos) {
+    /** The outage of a client that gave up waiting lasts until its next request is answered. */
+    void failed(int operation, NodeId client) {
+        if (waiting.contains(operation)) {
+            unserved.add(client);
+        }
+    }
+
+    void invoked(int operation, NodeId client, long atNanos) {
+        if ((unserved.remove(client) || !leaderless.isEmpty()) && atNanos < latestNanos) {
             asked = true;
             waiting.add(operation);
         }

@@ -46,7 +46,7 @@ public final class HistoryRecorder implements OperationLog {
                 Version.NONE,
                 Version.NONE,
                 null));
-        recorder.load.invoked(id);
+        recorder.load.invoked(id, client);
         recorder.invoked(id, client, command);
         return id;
     }
@@ -69,7 +69,7 @@ public final class HistoryRecorder implements OperationLog {
                 servedBy);
         operations.set(id, ended);
         recorder.completed(ended);
-        recorder.load.returned(id);
+        recorder.load.returned(ended);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.history.Operation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
@@ -87,14 +88,19 @@ public final class LoadMeter {
         this.start = elects ? new FirstElection(setup, loaded) : null;
     }
 
-    void invoked(int operation) {
+    void invoked(int operation, NodeId client) {
         if (start != null) {
-            start.invoked(operation, loop.nowNanos());
+            start.invoked(operation, client.owner(), loop.nowNanos());
         }
     }
 
-    void returned(int operation) {
-        if (start != null && start.endsWith(operation, loop.nowNanos())) {
+    void returned(Operation operation) {
+        NodeId client = operation.client().owner();
+        LoadCounts.Client plan = clients.get(client);
+        if (start != null && !operation.ok() && plan != null && plan.workload().nanos() > 0) {
+            start.failed(operation.id(), client);
+        }
+        if (start != null && start.endsWith(operation.id(), loop.nowNanos())) {
             beginWindow();
         }
     }
