@@ -87,7 +87,7 @@ class SummaryCasesTest {
     void anEndlessOutageIsALowerBoundEverywhere() {
         assertThat(page("endless-outage"))
                 .content()
-                .contains("outage of at least 2.0 s", ">at least 2.0 s<")
+                .contains("outage was at least 2.0 s", ">at least 2.0 s<")
                 .doesNotContain("Infinity s");
         assertThat(Ran.of("compare", "--twin", file("endless-outage"), "--set", "duration=6s")
                         .out())
