@@ -4,7 +4,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
-import dev.anachron.protocol.primarybackup.PrimaryBackupProtocol;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.ConsistencyLevel;
@@ -103,7 +102,8 @@ final class UnintendedEffects {
 
     private static Optional<String> noReplica(Setup setup) {
         List<NodeId> nodes = setup.cluster().nodes();
-        return setup.cluster().protocol() instanceof PrimaryBackupProtocol
+        return setup.cluster().protocol().name().equals("primary-backup")
+                        && setup.cluster().settings().has("watchers")
                         && nodes.size() > 1
                         && setup.cluster().settings().number("watchers") == nodes.size() - 1
                 ? Optional.of("'nodes' includes the watchers, so only " + nodes.get(0)

@@ -73,7 +73,7 @@ class LookTest {
     }
 
     @Test
-    void aPageHasFourScreensAndThePictureIsInSightOfItsKnobs(Screen screen) {
+    void aPageHasSixScreensAndThePictureIsInSightOfItsKnobs(Screen screen) {
         try (Opened opened =
                 screen.running(screen.pages().made("dethroned-leader"), "").ready()) {
             opened.page().setViewportSize(1366, 768);
@@ -84,9 +84,9 @@ class LookTest {
             BoundingBox knobs = opened.page().locator(".knobs").boundingBox();
 
             assertThat((Integer) opened.page().evaluate("document.scrollingElement.scrollHeight"))
-                    .isLessThanOrEqualTo(4 * 768);
+                    .isLessThanOrEqualTo(6 * 768);
             assertThat(knobs.y + knobs.height - picture.y).isLessThanOrEqualTo(768);
-            assertThat(opened.in(1, "> .charts svg").count()).isEqualTo(2);
+            assertThat(opened.in(1, "> .charts svg:visible").count()).isEqualTo(2);
         }
     }
 
@@ -116,8 +116,10 @@ class LookTest {
             Locator choice = opened.page().locator("a[href='#variant-2']:visible");
             assertThat(choice.count()).isOne();
             assertThat(choice.boundingBox().y + choice.boundingBox().height).isLessThan(768);
-            Locator charts = opened.page().locator(".chart:visible");
+            Locator charts = opened.page().locator(".variant .chart:visible");
             assertThat(charts.count()).isEqualTo(2);
+            assertThat(opened.page().locator("#overview").boundingBox().y)
+                    .isLessThan(charts.first().boundingBox().y);
             assertThat(charts.first().textContent()).contains("Staleness over time");
             assertThat(charts.last().boundingBox().y)
                     .isLessThan(opened.in(1, ".tale").boundingBox().y);

@@ -90,15 +90,15 @@ class PlayerTest {
     }
 
     @Test
-    void theStoryBeginsWhenAllIsWellAndGoesOnStepByStep(Screen screen) {
+    void theStoryBeginsWithTheFaultAndGoesOnStepByStep(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             Locator step = opened.in(1, ".why [aria-current]");
-            assertThat(step.textContent()).contains("All is well");
+            assertThat(step.textContent()).contains("The network split");
             double before = opened.seconds();
             opened.in(1, ".turns .next").click();
-            opened.until("Anachron.stage.at >= 2e9");
+            opened.until("Anachron.stage.at >= 2.1e9");
             assertThat(opened.seconds()).isGreaterThan(before);
-            assertThat(step.textContent()).doesNotContain("All is well");
+            assertThat(step.textContent()).contains("became leader");
             assertThat(opened.in(1, ".view[data-view=cluster] .cluster").isVisible())
                     .isTrue();
             assertThat(opened.in(1, ".view[data-view=messages] canvas").isVisible())
@@ -210,7 +210,7 @@ class PlayerTest {
     void aClickInAChartOverTimeMovesThePlayhead(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             opened.openAllDetails();
-            Locator chart = opened.in(1, "svg[data-time]").first();
+            Locator chart = opened.in(1, "svg[data-time]:visible").first();
             String[] plot = chart.getAttribute("data-time").split(" ");
             double middle = (Double.parseDouble(plot[0]) + Double.parseDouble(plot[1])) / 2;
             double width = Double.parseDouble(chart.getAttribute("viewBox").split(" ")[2]);

@@ -82,9 +82,8 @@ class TakeOverTest {
             assertThat(page.locator(".walkthrough [data-party=c2]").textContent())
                     .contains("got old 1");
             assertThat(page.locator(".words-of-step").textContent())
-                    .contains(
-                            "an older value after a newer one", "c2 read x → 2; then c2 read x → 1")
-                    .doesNotContain("holds");
+                    .contains("an older value after a newer one")
+                    .doesNotContain("holds", "; then");
             page.locator(".walkthrough .next").click();
             assertThat(progress(opened)).isEqualTo("countered");
             assertThat(page.locator(".takeover > .controls").isVisible()).isTrue();
@@ -96,6 +95,12 @@ class TakeOverTest {
             assertThat(page.locator(".progress").textContent()).doesNotContain("came with a link");
 
             String link = page.url();
+            page.navigate("about:blank");
+            page.navigate(link);
+            assertThat(progress(opened)).isEqualTo("solved");
+            assertThat(page.locator(".progress").textContent()).doesNotContain("came with a link");
+            assertThat(page.title()).doesNotContain("seed");
+
             page.evaluate("localStorage.clear()");
             page.navigate("about:blank");
             page.navigate(link);

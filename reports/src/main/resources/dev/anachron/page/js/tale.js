@@ -132,7 +132,10 @@ export function addStory(section, film, stage, signal) {
   });
   share.className = 'share';
   items[0].parentElement.before(row);
-  atEnd(signal, () => { row.remove(); });
+  atEnd(signal, () => {
+    row.remove();
+    items.forEach(item => ['class', 'aria-current'].forEach(name => item.removeAttribute(name)));
+  });
 
   function mark() {
     items.forEach((item, step) => {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives times to the events of a history, which come in their order. {@code :time} may contradict it: until 2020,
  * Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The times are
- * used unless many of them are far out of order.
+ * used unless many of them are far out of order, or one is a second late.
  */
 public final class Moments {
     /** The greatest step back in time that needs no stall of the recorder as its reason. */
@@ -119,7 +119,7 @@ public final class Moments {
             return "It does not say when";
         } else if (unknown > 0) {
             return "It does not say of every event when";
-        } else if (far > Math.max(1, moments.length / 100)) {
+        } else if (far > Math.max(1, moments.length / 100) || back >= SimTime.SECOND) {
             return "Its times cannot be used, since they go back by " + SimTime.span(back);
         }
         return moments.length > 1 && moments[0] == latest && back == 0

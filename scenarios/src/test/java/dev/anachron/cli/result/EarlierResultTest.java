@@ -92,7 +92,7 @@ class EarlierResultTest {
                 stored,
                 Files.readString(stored)
                         .replaceFirst("(?s)for: 1us.*?n2\\s*]\\s*]", "restart: n1"));
-        assertThat(Ran.of("replay", result().toString()).out())
+        assertThat(Ran.of("replay", result().toString(), "--details").out())
                 .contains("another run from")
                 .doesNotContain("releases");
     }

@@ -42,7 +42,7 @@ class KeptTestTest {
     }
 
     private Ran test() {
-        return Ran.of("test", folder.resolve("tests").toString());
+        return Ran.of("test", folder.resolve("tests").toString(), "--details");
     }
 
     private void edit(String file, String from, String to) throws IOException {
