@@ -7,6 +7,7 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -24,6 +24,7 @@ import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /** The reason for a wait in one sentence: a bottleneck, failing elections or a failover. */
 record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
-    /** Empty if the story is about no wait, or none of the usual reasons explains it. */
+    /** There is no sentence if the story is about no wait, or none of the usual reasons explains it. */
     Optional<String> sentence() {
         if (!(ShortAnswer.outcome(story.list()).orElse(null) instanceof Outage outage)
                 || new Claims(ShortAnswer.reasons(story.list())).has(CoordinationClaim.class)) {

@@ -16,6 +16,7 @@ import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
 import dev.anachron.scenario.Sentence.Words;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

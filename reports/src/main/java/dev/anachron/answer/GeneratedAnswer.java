@@ -16,9 +16,11 @@ import dev.anachron.report.Texts;
 import dev.anachron.report.TwoHolders;
 import dev.anachron.report.VariantSummary;
 import dev.anachron.scenario.Told;
+
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /** The answer without an author: the main variant's result, then its cause. */
 final class GeneratedAnswer {
     private static final int WORDS_AT_MOST = 40;

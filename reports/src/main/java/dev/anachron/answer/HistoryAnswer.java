@@ -17,6 +17,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
 import dev.anachron.report.Texts;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -99,7 +100,7 @@ public final class HistoryAnswer {
         return Findings.number(judged, "stale-reads") > 0 ? staleReads() : "";
     }
 
-    /** Empty if the history cannot tell. */
+    /** The text is empty if the history cannot tell. */
     public String staleReads() {
         double stale = Findings.number(judged, "stale-reads");
         if (Double.isNaN(stale)) {

@@ -7,6 +7,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,6 +8,7 @@ import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -18,6 +18,7 @@ import dev.anachron.report.Subjects;
 import dev.anachron.report.TwoHolders;
 import dev.anachron.report.UnspreadWrites;
 import dev.anachron.report.VariantSummary;
+
 import java.util.List;
 import java.util.Optional;
 

@@ -17,9 +17,11 @@ import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.Told;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.VariantSummary;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 /**
  * The numbers with which every run ends, in the terminal and in the page.
  *
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * @param notes sentences on how to read them
  */
 public record RunTable(List<Table> parts, List<String> notes) {
-    /** For a recorded history, or a page of an earlier version. */
+    /** This value stands for a recorded history, or a page of an earlier version. */
     public static final RunTable NONE = new RunTable(List.of(), List.of());
 
     private static final int ROWS_AT_MOST = 20;

@@ -9,8 +9,10 @@ import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Texts;
 import dev.anachron.report.VariantSummary;
+
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Why a variant came out as it did.
  *

@@ -16,6 +16,7 @@ import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.UnspreadWrites;
 import dev.anachron.report.VariantSummary;
+
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  *     nothing is decided
  */
 public record VariantHeadline(String value, String what, String but, String style) {
-    /** For a variant in a page of an earlier version. */
+    /** This value stands for a variant in a page of an earlier version. */
     public static final VariantHeadline NONE = new VariantHeadline("", "", "", "");
 
     private static final String GOOD = "good";

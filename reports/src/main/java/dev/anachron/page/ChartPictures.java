@@ -9,6 +9,7 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.List;
 

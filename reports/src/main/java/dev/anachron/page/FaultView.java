@@ -4,6 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.report.FaultEffects;
 import dev.anachron.report.Texts;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

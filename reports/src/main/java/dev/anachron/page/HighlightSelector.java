@@ -30,7 +30,7 @@ public final class HighlightSelector {
         return FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
     }
 
-    /** For a film that is watched before its run is judged: it marks only old values, which the past decides. */
+    /** Selects highlights for a film that is watched before its run is judged: it marks only old values, which the past decides. */
     public static Highlights withoutVerdicts(Judged judged, long aroundNanos, long events) {
         SortedMap<Integer, Integer> marks = new TreeMap<>();
         SimilarViolations.of(judged.dossier(), null).forEach(id -> marks.put(id, Highlights.OLD));

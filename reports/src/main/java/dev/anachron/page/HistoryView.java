@@ -18,6 +18,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Texts;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

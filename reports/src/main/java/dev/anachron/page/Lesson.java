@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * There is at least one about the decisive moment.
  */
 public record Lesson(List<Question> questions) {
-    /** For a variant in a page of an earlier version. */
+    /** This value stands for a variant in a page of an earlier version. */
     public static final Lesson NONE = new Lesson(List.of());
 
     private static final String YES = "Yes";
@@ -161,7 +161,7 @@ public record Lesson(List<Question> questions) {
                 .or(() -> quiet(judged));
     }
 
-    /** Of a run of which there is nothing to tell: about an operation in its midst, or else about a promise. */
+    /** For a run without a story, asks about an operation in its midst, or else about a promise. */
     private static Optional<Question> quiet(Judged judged) {
         List<Operation> operations = judged.run().history().operations();
         long from = judged.run().faults().stream()

@@ -11,6 +11,7 @@ import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Texts;
+
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -108,7 +109,7 @@ public record PageView(
         COMMAND,
         /** There is no scenario: the page shows a recorded history. */
         HISTORY,
-        /** For a page of an earlier version, which has only the command's text to show it. */
+        /** The value stands for a page of an earlier version, which has only the command's text to show it. */
         UNKNOWN
     }
 

@@ -9,6 +9,7 @@ import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Texts;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

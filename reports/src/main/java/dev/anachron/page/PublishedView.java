@@ -6,6 +6,7 @@ import dev.anachron.report.Report;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -14,6 +14,7 @@ import dev.anachron.report.real.RealComparison;
 import dev.anachron.report.real.RealComparison.Variant;
 import dev.anachron.report.real.RunSample;
 import dev.anachron.spi.Spelling;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;

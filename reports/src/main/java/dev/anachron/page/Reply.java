@@ -1,10 +1,12 @@
 package dev.anachron.page;
 
 import dev.anachron.answer.Answer;
+
 import java.util.List;
+
 /** An {@link Answer} as a page stores it. */
 public record Reply(String word, List<Answer.Part> parts, String more) {
-    /** For a page of an earlier version. */
+    /** This value stands for a page of an earlier version. */
     public static final Reply NONE = new Reply("", List.of(), "");
 
     static Reply of(Answer answer) {

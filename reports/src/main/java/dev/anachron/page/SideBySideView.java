@@ -6,6 +6,7 @@ import dev.anachron.page.VariantView.VerdictView;
 import dev.anachron.picture.figure.Aligned;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Texts;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ public record SideBySideView(
         }
     }
 
-    /** One kind of chart for all columns that have it. */
+    /** A row holds one kind of chart for all columns that have it. */
     public record Charts(Picture first, List<Cell> cells) {}
 
     /**
@@ -80,7 +81,7 @@ public record SideBySideView(
         return rows.stream().filter(row -> row.differs() == apart).toList();
     }
 
-    /** All pages on one page, in order. */
+    /** Puts all pages on one page, in order. */
     public static SideBySideView of(List<PageView> pages, List<Parting> partings) {
         List<Result> results = new ArrayList<>();
         List<Column> columns = new ArrayList<>();

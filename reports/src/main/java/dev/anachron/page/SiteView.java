@@ -6,6 +6,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.report.Texts;
+
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -259,7 +260,7 @@ public record SiteView(
         }
     }
 
-    /** By family in alphabetical order; in each, the easiest scenarios come first. */
+    /** Groups the entries by family in alphabetical order; in each, the easiest scenarios come first. */
     public static List<Family> families(List<Entry> entries) {
         SortedMap<String, List<Entry>> families = new TreeMap<>();
         Comparator<Entry> byLevel = Comparator.comparingInt(entry -> LEVELS.indexOf(entry.level()));

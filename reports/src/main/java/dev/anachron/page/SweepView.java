@@ -163,7 +163,7 @@ public record SweepView(
                 .toList();
     }
 
-    /** Each as SVG, the answer first. */
+    /** Draws each chart as SVG, the answer first. */
     public List<Drawn> charts() {
         return drawn(SweepCharts.belowAnswer(summary));
     }
@@ -194,7 +194,7 @@ public record SweepView(
         return summary.design().scenario() + " over " + Counts.of(summary.seeds(), "seed");
     }
 
-    /** For example {@code 1..200}. */
+    /** Names the seeds, for example {@code 1..200}. */
     public String seeds() {
         long first = summary.design().seed(0);
         return summary.seeds() == 0

@@ -8,6 +8,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Expectation.Written;
+
 import java.util.List;
 
 /** The row of a variant in the comparison table, as texts. */
@@ -137,7 +138,7 @@ public record VariantRow(
                 .orElse(NOT_CHECKED);
     }
 
-    /** One badge for all promises in the variant's expectations, and the safety properties. */
+    /** Makes one badge for all promises in the variant's expectations, and the safety properties. */
     private static Badge promises(Judged judged) {
         List<Finding> atStake = Findings.atStake(judged);
         List<String> broken = Findings.names(atStake, Status.INVALID);

@@ -120,12 +120,12 @@ public record VariantView(
      */
     public record Step(
             String at, long atNanos, int operation, Caption caption, String text, Parties parties) {
-        /** One without a caption or parties. */
+        /** Creates a step without a caption or parties. */
         Step(String at, long atNanos, int operation, String text) {
             this(at, atNanos, operation, Caption.NONE, text, Parties.NONE);
         }
 
-        /** One of a simulated run, whose times are shown in seconds. */
+        /** Creates a step of a simulated run, whose times are shown in seconds. */
         static Step of(long atNanos, int operation, String text, List<NodeId> parties) {
             return new Step(
                     SimTime.moment(atNanos),
@@ -183,7 +183,7 @@ public record VariantView(
             return figure.heading().notice().isEmpty();
         }
 
-        /** The same chart with another figure. */
+        /** Copies this chart with another figure. */
         Picture of(Figure other) {
             return new Picture(name, title, caption, section, other);
         }

@@ -18,6 +18,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Trace;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.anachron.player;
 
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+
 import java.util.Map;
 
 /** A film with the values that its texts were made of, for still pictures. */

@@ -3,6 +3,7 @@ package dev.anachron.report;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Measuring;
 import dev.anachron.check.Measures;
+
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ public record Caveat(String text, boolean onlyIfAll) implements Serializable {
         return sentences(byName);
     }
 
-    /** Each caveat once, after the names of the variants or settings that have it, unless all do. */
+    /** Lists each caveat once, after the names of the variants or settings that have it, unless all do. */
     public static List<String> sentences(Map<String, List<Caveat>> byName) {
         boolean all =
                 byName.values().stream().allMatch(own -> own.stream().anyMatch(Caveat::onlyIfAll));

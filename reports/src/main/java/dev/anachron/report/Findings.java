@@ -6,6 +6,7 @@ import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.scenario.Expectation;
+
 import java.util.List;
 import java.util.Optional;
 

@@ -8,6 +8,7 @@ import dev.anachron.check.measure.StalePercentage;
 import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.scenario.Setup;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.workload.username.UsernameWorkload;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ public record Harm(String subject) {
     private static final List<String> IN_LAST_READ =
             List.of("lost-additions", "lost-items", "returned-items");
 
-    /** All harm of a run, the gravest first. Promises without a rank come last. */
+    /** Lists all harm of a run, the gravest first. Promises without a rank come last. */
     public static List<Harm> of(Judged judged) {
         return Stream.concat(ORDER.stream(), judged.findings().stream().map(Finding::checker))
                 .distinct()

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One variant with its run and the verdicts.
+ * Holds one variant with its run and the verdicts.
  *
  * @param variant the variant
  * @param run its run
@@ -165,12 +165,12 @@ public record Judged(
             return Measures.named(measure).flatMap(result::failuresLeftOutBy);
         }
 
-        /** The same measure with the marked result of another run. */
+        /** Copies this measure with the marked result of another run. */
         public Measured with(Measurement measured) {
             return new Measured(measure, summary, unit, measured);
         }
 
-        /** The same measure with the result of another run. */
+        /** Copies this measure with the result of another run. */
         public Measured with(double measured) {
             return new Measured(measure, summary, unit, measured);
         }
@@ -295,7 +295,7 @@ public record Judged(
                 .findFirst();
     }
 
-    /** Those of {@link #limits} with a story. An expected number has none if a broken promise explains the run. */
+    /** Lists the {@link #limits} with a story. An expected number has none if a broken promise explains the run. */
     public List<Finding> unanswered() {
         boolean told = findings.stream().anyMatch(this::explains);
         // A variant that fails tells all these stories, so that of its answer must be among them.

@@ -23,6 +23,7 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.trace.LoadCounts;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,7 +140,7 @@ public final class LoadNotices {
                                 + deadlines(run) + "."));
     }
 
-    /** Each sentence once, with the names of its variants unless all have it. */
+    /** Lists each sentence once, with the names of its variants unless all have it. */
     public static List<String> byVariant(
             Report report, Function<Judged, Optional<String>> sentence) {
         Map<String, List<Caveat>> byName = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import dev.anachron.check.measure.Throughput;
 import dev.anachron.check.measure.Utilisation;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.scenario.Setup;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ public final class LoadSummary {
                 + LoadNotices.window(judged).map(time -> ", " + time).orElse("");
     }
 
-    /** Empty for a run without a workload. */
+    /** There is no summary for a run without a workload. */
     public static Optional<String> load(Judged judged) {
         Dossier run = judged.dossier();
         if (run.load().loaded().nanos() == 0

@@ -9,6 +9,7 @@ import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.words.MeasureSentences;
+
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param atLeast whether the run ended within an outage, which might have become the longest
  */
 public record LongestOutage(NodeId client, Interval time, boolean atLeast) {
-    /** Empty if the store is not to blame for it: the client was stopped or queued for a lock. */
+    /** There is no outage if the store is not to blame: the client was stopped or queued for a lock. */
     public static Optional<LongestOutage> of(Judged judged) {
         Interval window = judged.dossier().load().measuring().window();
         boolean atLeast = new UnavailableFor().isLowerBound(judged.dossier(), "");

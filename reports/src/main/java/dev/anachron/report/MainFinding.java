@@ -13,10 +13,12 @@ import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Told;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * Chooses the finding whose story a variant tells. A question about a cost may have another story than the main violation.
  *

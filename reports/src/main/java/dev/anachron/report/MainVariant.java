@@ -2,11 +2,13 @@ package dev.anachron.report;
 
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** Chooses the variant that story, answer and first picture are about. */
 record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) {
 

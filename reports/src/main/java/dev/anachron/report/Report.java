@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.scenario.Scenario;
+
 import java.util.List;
 
 /**

@@ -10,6 +10,7 @@ import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -79,7 +79,7 @@ public final class Steps {
         return !captions(judged).isEmpty() || !judged.chronicle().isEmpty();
     }
 
-    /** All steps in order of time. Without notes there are none if the script is long or clients have workloads, too. */
+    /** Lists all steps in order of time. Without notes there are none if the script is long or clients have workloads, too. */
     public static List<Told> of(Judged judged) {
         return of(judged, judged.chronicle());
     }
@@ -247,7 +247,7 @@ public final class Steps {
         return "Done" + after + ".";
     }
 
-    /** With a full stop at its end. */
+    /** Ends the text with a full stop. */
     private static String closed(String text) {
         return ".!?…".indexOf(text.charAt(text.length() - 1)) < 0 ? text + "." : text;
     }

@@ -7,9 +7,11 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Chooses the measure or promise that a scenario's question is about. */
 public final class Subjects {
     /** The subject if each variant is meant to break a promise of its own. */

@@ -6,6 +6,7 @@ import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -74,7 +75,7 @@ public final class Texts {
         return percent(share, "> ", "< ");
     }
 
-    /** The same with other words before a bound. */
+    /** Writes a share with other words before a bound. */
     public static String percent(double share, String above, String below) {
         if (Double.isNaN(share)) {
             return NOTHING;
@@ -143,7 +144,7 @@ public final class Texts {
                 : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    /** In percent of the published number; empty if they cannot be compared. */
+    /** Gives the difference in percent of the published number; empty if they cannot be compared. */
     public static String difference(double measured, double published) {
         double share = measured / published - 1;
         return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f %%", share * 100) : "";

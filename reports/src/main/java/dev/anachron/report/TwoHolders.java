@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.List;
 import java.util.Optional;
 

@@ -9,6 +9,7 @@ import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Service;
 import dev.anachron.trace.FaultType;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

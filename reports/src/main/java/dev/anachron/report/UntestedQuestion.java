@@ -14,6 +14,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.RoleSpan;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

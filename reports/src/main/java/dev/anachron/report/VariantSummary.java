@@ -5,6 +5,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Told;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What one variant shows.
  *

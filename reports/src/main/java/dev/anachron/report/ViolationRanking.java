@@ -4,6 +4,7 @@ import dev.anachron.check.measure.Waits;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.trace.Storm;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

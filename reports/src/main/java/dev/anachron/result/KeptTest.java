@@ -3,6 +3,7 @@ package dev.anachron.result;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.pack.Gzip;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ public record KeptTest(StoredResult expected) {
     static final String EXPECTED = "expected.json";
     private static final String EVENTS = ".trace.jsonl.gz";
 
-    /** All tests in a folder and its subfolders, in the order of their paths. */
+    /** Finds all tests in a folder and its subfolders, in the order of their paths. */
     public static List<Path> in(Path folder) throws DamagedResultException {
         if (!Files.isDirectory(folder)) {
             throw new DamagedResultException(folder + ": there is no such folder");

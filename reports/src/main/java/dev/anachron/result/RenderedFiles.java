@@ -12,6 +12,7 @@ import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.OverviewChart;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class RenderedFiles {
         return ReportPage.html(page, request, "", lesson);
     }
 
-    /** Only the pictures. */
+    /** Renders the pictures without the page. */
     public static SortedMap<String, Content> pictures(PageView page, Rendering rendering) {
         RenderedFiles rendered = new RenderedFiles(rendering);
         // Pictures of all variants come first.

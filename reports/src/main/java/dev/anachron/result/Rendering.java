@@ -5,6 +5,7 @@ import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.picture.view.chart.OverviewChart;
+
 import java.util.List;
 import java.util.stream.Stream;
 

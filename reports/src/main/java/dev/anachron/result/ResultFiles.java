@@ -4,6 +4,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -95,7 +95,7 @@ public record StoredResult(
                 MadeBy.jars(node));
     }
 
-    /** By measure, the availability and the stale reads that every result states; NaN if they were unknown. */
+    /** Reads, by measure, the availability and the stale reads that every result states; NaN if they were unknown. */
     public SortedMap<String, Double> figures(Variant variant) throws DamagedResultException {
         SortedMap<String, Double> figures = new TreeMap<>();
         Path file = folder.resolve(ResultFiles.RESULT);

@@ -2,6 +2,7 @@ package dev.anachron.sweep;
 
 import dev.anachron.base.Enumerations;
 import dev.anachron.report.Texts;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.base.Enumerations;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,7 +15,7 @@ public final class FailingSettings {
     private FailingSettings() {}
 
     /**
-     * Those that a finding may compare. A failing one takes part only if it cannot win: its value is clearly worse than that of the
+     * Selects the estimates that a finding may compare. A failing one takes part only if it cannot win: its value is clearly worse than that of the
      * working ones, or all of them fail about as often.
      */
     static List<Estimate> comparable(List<Estimate> all) {

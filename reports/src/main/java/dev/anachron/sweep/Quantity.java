@@ -83,7 +83,7 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return measure == null || measure.most() == 1 ? "%" : measure.unit();
     }
 
-    /** In {@link #unit}; NaN if the run does not tell. */
+    /** Gives the run's value in {@link #unit}; NaN if the run does not tell. */
     double in(RunLine.Ran run, Tally cell) {
         if (measure == null) {
             return run.violated().contains(name)

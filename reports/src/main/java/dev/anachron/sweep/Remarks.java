@@ -9,6 +9,7 @@ import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.txn.Isolation;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ public final class Remarks {
                         .anyMatch(map -> map.has(strong) && map.implied(strong).contains(weak));
     }
 
-    /** Without those that another of them implies; first the one that implies most. */
+    /** Omits the promises that another promise implies, and lists the strongest first. */
     public static List<String> strongest(Collection<String> promises) {
         return promises.stream()
                 .filter(one -> promises.stream().noneMatch(other -> implies(other, one)))

@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.report.Caveat;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -33,6 +33,7 @@ import dev.anachron.spi.Settings;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

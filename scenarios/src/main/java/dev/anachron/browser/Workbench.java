@@ -25,6 +25,7 @@ import dev.anachron.run.Shell;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.teach.course.Goal;
 import dev.anachron.teach.course.Solution;
+
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -144,7 +145,7 @@ public final class Workbench {
     }
 
     /**
-     * All problems of the scenario as JSON, each with {@code line}, {@code column} and
+     * Lists all problems of the scenario as JSON, each with {@code line}, {@code column} and
      * {@code message}. A scenario without problems has its notices instead, marked by {@code notice}.
      */
     public String problems(Request request) {

@@ -12,6 +12,7 @@ import dev.anachron.text.Nearest;
 import dev.anachron.text.Resources;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

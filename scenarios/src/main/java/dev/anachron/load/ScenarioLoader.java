@@ -84,7 +84,7 @@ public final class ScenarioLoader {
     }
 
     /**
-     * As {@link #load(Source, Overrides)}, with a protocol of the user, which replaces others of
+     * Loads a scenario with a protocol of the user, which replaces others of
      * its name.
      *
      * @throws InvalidScenarioException with all problems
@@ -177,7 +177,7 @@ public final class ScenarioLoader {
     }
 
     /**
-     * As {@link #alone}, with the text tied to the present set-ups, for readers who will edit them.
+     * Gives the scenario {@link #alone}, with the text tied to the present set-ups, for readers who will edit them.
      *
      * @throws InvalidScenarioException if the text or a CSV file cannot be read
      */
@@ -230,7 +230,7 @@ public final class ScenarioLoader {
                 : written;
     }
 
-    /** Those of all variants, so that the knobs do not depend on which of them run. */
+    /** Reads the set-ups of all variants, so that the knobs do not depend on which of them run. */
     private List<Setup> setups(Mapping root) {
         ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, new Problems()));
         List<Setup> setups = new ArrayList<>();

@@ -31,6 +31,7 @@ import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.trace.Storm;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

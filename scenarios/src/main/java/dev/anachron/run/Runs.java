@@ -17,6 +17,7 @@ import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class Runs {
     }
 
     /**
-     * All steps up to the report. A page also needs {@link #shown}.
+     * Takes all steps up to the report. A page also needs {@link #shown}.
      *
      * @param simulator runs each variant
      * @param further adds explanations that need more runs
@@ -88,7 +89,7 @@ public final class Runs {
         return report(scenario, simulate(scenario, simulator, progress), progress, further, made);
     }
 
-    /** The same steps after the simulation. */
+    /** Takes the steps after the simulation. */
     public static Report report(
             Scenario scenario,
             List<Simulated> simulated,
@@ -212,7 +213,7 @@ public final class Runs {
      */
     public record Maker(
             String version, String command, String commandOfAll, List<JarChecksum> jars) {
-        /** With a command that selects no variants and has no jars. */
+        /** The command of this origin selects no variants and has no jars. */
         public Maker(String version, String command) {
             this(version, command, command, List.of());
         }

@@ -1,6 +1,7 @@
 package dev.anachron.text;
 
 import dev.anachron.result.InputFiles;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +28,7 @@ public final class SavedText {
         return read(path, expected, LARGEST_BYTES);
     }
 
-    /** As {@link #read(String, String)}, with another limit. */
+    /** Reads a text file with another limit. */
     public static String read(String path, String expected, int largestBytes)
             throws UnreadableFileException {
         try {
@@ -75,7 +76,7 @@ public final class SavedText {
                 .orElse("");
     }
 
-    /** As {@link #read(String, String)}, from a stream such as standard input. */
+    /** Reads a text from a stream such as standard input. */
     public static String read(String name, InputStream in, String expected)
             throws IOException, UnreadableFileException {
         return read(name, in, expected, LARGEST_BYTES);

@@ -6,6 +6,7 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.MeasureView;
 import dev.anachron.page.VariantView.VerdictView;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -11,6 +11,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

@@ -10,6 +10,7 @@ import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

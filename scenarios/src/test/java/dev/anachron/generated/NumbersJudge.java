@@ -10,6 +10,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

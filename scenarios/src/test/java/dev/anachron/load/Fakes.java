@@ -19,6 +19,7 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.workload.Workloads;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -29,6 +29,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 /** The charts over time show who was slow or stale, and when. */
 @Tag("slow")
 class OverviewTest {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
 /** Table, answer, page and blame say the same. {@code -Danachron.summaries=500} tries more generated scenarios. */
 @Tag("long")
 class SummariesAgreeTest {

@@ -38,7 +38,7 @@ public record Measuring(
         this(window, deadlineNanos, groups, about, false);
     }
 
-    /** The same with a later start. */
+    /** Copies the window with a later start. */
     public Measuring from(long nanos) {
         return new Measuring(
                 new Interval(nanos, window.toNanos()), deadlineNanos, groups, about, skipsElection);

@@ -4,6 +4,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.words.MeasureSentences;
+
 import java.util.List;
 import java.util.function.DoublePredicate;
 

@@ -43,6 +43,7 @@ import dev.anachron.check.measure.Versions;
 import dev.anachron.check.measure.WakeUps;
 import dev.anachron.check.measure.WithinVersions;
 import dev.anachron.check.measure.WokenAtOnce;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ import java.util.stream.Stream;
 
 /** The catalogue of measures. */
 public final class Measures {
-    /** In order of name. */
+    /** The measures stand in order of name. */
     public static final List<Measure> ALL = Stream.of(
                     ElectionTime.ALL,
                     FreshAfter.ALL,

@@ -6,6 +6,7 @@ import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.Service;
+
 import java.util.function.Function;
 import java.util.function.Predicate;
 

@@ -26,7 +26,7 @@ final class NodeChooser {
     private final ClientContext context;
     private final RandomStream draws;
 
-    /** For the nodes of each shard, this client's own order of them. */
+    /** This client has its own order of each shard's nodes. */
     private final transient Map<List<NodeId>, List<NodeId>> orders = new LinkedHashMap<>();
 
     /** What the connections of an open client know of leaders; null for other clients. */
@@ -90,7 +90,7 @@ final class NodeChooser {
                 : settings.retryNanos();
     }
 
-    /** Null if the client should go on waiting. */
+    /** Chooses the next node, or null if the client should go on waiting. */
     @Nullable
     NodeId afterSilence(Waiting current) {
         if (settings.insistence().repeatsReads() && (!current.isRead() || !retries.take())) {

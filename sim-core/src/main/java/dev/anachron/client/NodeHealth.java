@@ -3,6 +3,7 @@ package dev.anachron.client;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.LocalClock;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +27,15 @@ final class NodeHealth {
 
     /** Why a client avoids a node. */
     private enum State {
-        /** Its machine refused a connection. Trying again risks nothing, since a refused request never runs. */
+        /** The node's machine refused a connection. Trying again risks nothing, since a refused request never runs. */
         REFUSING,
-        /** It left a write unanswered, and no read has tested it yet. */
+        /** The node left a write unanswered, and no read has tested it yet. */
         MISSED_WRITE,
         /** The first read since that write is testing it. */
         TESTING,
-        /** It answered that read, so only writes fail, as at a coordinator that is cut off from its quorum. */
+        /** The node then answered a read, so only writes fail, as at a coordinator that is cut off from its quorum. */
         READ_ONLY,
-        /** It left a read unanswered, so any answer shows that it is back. */
+        /** The node left a read unanswered, so any answer shows that it is back. */
         SILENT
     }
 

@@ -3,6 +3,7 @@ package dev.anachron.client;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+
 import java.util.List;
 
 /** The catalogue of policies. */

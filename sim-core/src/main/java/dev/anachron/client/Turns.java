@@ -1,6 +1,7 @@
 package dev.anachron.client;
 
 import dev.anachron.base.NodeId;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 public final class Turns {
     private final long seed;
 
-    /** For each group of equally near nodes, the order that the next client gets. */
+    /** Maps each group of equally near nodes to the order that the next client gets. */
     private final Map<List<NodeId>, List<NodeId>> next = new LinkedHashMap<>();
 
     public Turns(long seed) {

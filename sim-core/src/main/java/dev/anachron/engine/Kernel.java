@@ -55,7 +55,7 @@ final class Kernel implements ProcessContext.Supervisor {
     private final List<NodeException> exceptions = new ArrayList<>();
     private @Nullable Watch watch;
 
-    /** That of a search, whose runs need no hash and nothing for pictures. */
+    /** The observer belongs to a search, whose runs need no hash and nothing for pictures. */
     private @Nullable Observer observer;
 
     Kernel(Setup setup, long seed, boolean digesting, @Nullable TraceSink sink) {

@@ -4,6 +4,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.internal.TransactionStep;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public record LoadCounts(
         long messages,
         long weakReads,
         long weakReadsBehindFlush) {
-    /** For a history without a run. */
+    /** This value stands for a history without a run. */
     public static final LoadCounts NONE = new LoadCounts(
             Measuring.WHOLE_RUN,
             Measuring.WHOLE_RUN.window(),

@@ -11,6 +11,7 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

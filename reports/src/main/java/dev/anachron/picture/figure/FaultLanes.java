@@ -10,7 +10,9 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
+
 import java.util.List;
+
 /** A thin lane above the plot for each label of a figure's bands, with a bar for each of them. */
 record FaultLanes(Figure figure, double width) {
     private static final Lettering LOOK = Lettering.plain(12, false);

@@ -12,6 +12,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -250,7 +251,7 @@ final class MarkLayout {
         }
     }
 
-    /** From the bottom of one card to the top of another. */
+    /** A link runs from the bottom of one card to the top of another. */
     private Segment link(Series.Link link) {
         Position from = place.at(link.from());
         Position to = place.at(link.to());

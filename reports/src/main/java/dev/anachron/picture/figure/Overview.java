@@ -1,6 +1,7 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.picture.model.Drawing;
+
 import java.util.List;
 
 /**
@@ -10,7 +11,7 @@ import java.util.List;
  * @param first whether a page shows it before the picture of the story, since nothing broke
  */
 public record Overview(String title, String note, List<Column> columns, boolean first) {
-    /** For a run without requests, or a page of an earlier version. */
+    /** This value stands for a run without requests, or a page of an earlier version. */
     public static final Overview NONE = new Overview("", "", List.of(), false);
 
     /** @param figures from top to bottom; their titles are their captions */
@@ -21,7 +22,7 @@ public record Overview(String title, String note, List<Column> columns, boolean 
         return new OverviewLayout(this, FigureLayout.WIDTH).drawing(source);
     }
 
-    /** For a page, which has the title and the note as text. */
+    /** Omits the title and the note, which a page has as text. */
     public Overview untitled() {
         return new Overview("", "", columns, first);
     }

@@ -11,12 +11,14 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Style;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 /** Places the figures of an {@link Overview} under one title and one legend. */
 final class OverviewLayout {
     static final double PHONE = 400;

@@ -9,6 +9,7 @@ import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -9,7 +9,7 @@ public record Lettering(double size, boolean bold, Style style) {
                 size, bold, new Style.Paint(role == Role.WRITE ? Role.SECOND : role, Pen.FULL));
     }
 
-    /** In the colour of ordinary text. */
+    /** Creates a lettering in the colour of ordinary text. */
     public static Lettering plain(double size, boolean bold) {
         return of(size, bold, Role.MARK);
     }
@@ -22,7 +22,7 @@ public record Lettering(double size, boolean bold, Style style) {
         return new Lettering(size, bold, new Style.Classes(classes));
     }
 
-    /** With more classes, which only give it colours. */
+    /** Adds classes, which only give the lettering colours. */
     public Lettering and(Style.Classes colours) {
         return new Lettering(
                 size, bold, style instanceof Style.Classes own ? own.and(colours) : colours);

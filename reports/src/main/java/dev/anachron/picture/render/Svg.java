@@ -16,6 +16,7 @@ import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -90,7 +91,7 @@ public final class Svg {
         out.append("<desc id=\"" + id + "-desc\">" + escaped(drawing.description()) + "</desc>");
     }
 
-    /** For scripts that mark a moment: left, right, top, bottom, from, to. */
+    /** Writes the plot's bounds for scripts that mark a moment: left, right, top, bottom, from, to. */
     private void time(Box area, Plot.Seconds time) {
         StringBuilder numbers = new StringBuilder();
         for (double number : new double[] {

@@ -4,6 +4,7 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
+
 import java.util.List;
 
 /** A mark as the data of one SVG path, which is small and fast even with thousands of dots or bars. */

@@ -13,6 +13,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.summary.Paints;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,12 +38,12 @@ public record Slide(String question, String answer, Drawing picture, String sour
     private static final Lettering ANSWER = Lettering.plain(16, false);
     private static final Lettering SOURCE = Lettering.muted(12);
 
-    /** In the format 16:9. */
+    /** Draws the slide in the format 16:9. */
     public Drawing drawing() {
         return sheet(16 / 9.0);
     }
 
-    /** In the format that other sites show beside a link. */
+    /** Draws the slide in the format that other sites show beside a link. */
     public Drawing preview() {
         return sheet(PREVIEW_WIDTH / PREVIEW_HEIGHT);
     }

@@ -7,7 +7,7 @@ import { TERM_COLOURS } from './interior.js';
 const TARGET = 32;
 const RING = 6;
 const PHASES = { 'travels': 'under way', 'waits': 'waiting', 'lost': 'lost', 'arrived': 'arrived' };
-/** By the size of a card: the letters of names, values, roles and a log's terms in pixels, and the lines below the name. */
+/** The size of a card decides the letters of names, values, roles and a log's terms in pixels, and the lines below the name. */
 const DETAILS = {
   'large': { name: 25, value: 21, role: 17, term: 16, rows: 4 },
   'medium': { name: 20, value: 17, role: 15, term: 14, rows: 3 },

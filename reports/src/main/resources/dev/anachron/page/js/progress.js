@@ -1,9 +1,9 @@
 // What a student has done, as this browser remembers it.
 import { copyText } from './page.js';
 
-/** By lesson, the numbers of its solved exercises. */
+/** This key stores the numbers of each lesson's solved exercises. */
 const SOLVED = 'anachron-solved';
-/** By page and task, a result with the link that shows it. */
+/** This key stores each task's result, with the link that shows it. */
 const RESULTS = 'anachron-results';
 /** A browser may refuse to remember anything; then results last as long as the page. */
 const unsaved = new Map();

@@ -273,7 +273,7 @@ export function timelineView(box, film, stage, parting) {
     pinned.forEach(text => { drawPinned(context, frame, text); });
   }
 
-  /** Of two that would lie upon each other, the earlier one goes to the other side of its bar. */
+  /** Of two labels that would lie upon each other, the earlier one goes to the other side of its bar. */
   function makeRoom(pinned, frame) {
     pinned.forEach(text => {
       const width = text.right - text.left;

@@ -163,7 +163,7 @@ function nowText(stage) {
 }
 
 /**
- * Of this variant, and then of the ones after it.
+ * Goes to the next violation of this variant, or of a variant after it.
  *
  * @param {!Stage} stage
  */

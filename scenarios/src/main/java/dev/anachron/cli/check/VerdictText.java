@@ -54,7 +54,7 @@ final class VerdictText {
     /** The line of each operation or transaction, by its number; 0 for those that have no line. */
     private final IntUnaryOperator lines;
 
-    /** For a history of single operations. */
+    /** Prepares the text for a history of single operations. */
     VerdictText(Terminal terminal, ReadHistory read) {
         this.terminal = terminal;
         this.levels = Lattice.MAP;
@@ -69,7 +69,7 @@ final class VerdictText {
         this.lines = read.lines()::get;
     }
 
-    /** For a history of transactions. */
+    /** Prepares the text for a history of transactions. */
     VerdictText(Terminal terminal, ReadTransactions read) {
         this.terminal = terminal;
         this.levels = Isolation.MAP;

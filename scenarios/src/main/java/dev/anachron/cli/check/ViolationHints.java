@@ -13,6 +13,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Shell;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class ViolationHints {
     private final Function<String, List<Finding>> judgeWithInitial;
     private final Map<String, List<Finding>> byInitial = new HashMap<>();
 
-    /** For a history, and a function that judges its file again with an initial value. */
+    /** Takes a history, and a function that judges its file again with an initial value. */
     ViolationHints(ReadHistory read, Function<String, List<Finding>> judgeWithInitial) {
         this.read = read;
         this.judgeWithInitial = judgeWithInitial;

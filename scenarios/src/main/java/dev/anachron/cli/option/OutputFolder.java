@@ -9,6 +9,7 @@ import dev.anachron.load.Source;
 import dev.anachron.result.InputFiles;
 import dev.anachron.result.StoredFolders;
 import dev.anachron.result.StoredResult;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

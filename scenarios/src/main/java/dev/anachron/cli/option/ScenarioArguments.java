@@ -63,7 +63,7 @@ public final class ScenarioArguments {
         return loaded;
     }
 
-    /** As {@link #load()}, for a command that stores this scenario in its result. */
+    /** Loads the scenario for a command that stores this scenario in its result. */
     public Loaded loadToStore() throws UnknownScenarioException, InvalidScenarioException {
         Source source = new Library().find(scenario);
         Loaded loaded = load(source);

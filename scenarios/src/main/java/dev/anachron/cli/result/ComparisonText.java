@@ -4,6 +4,7 @@ import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.replay.TraceDivergence;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

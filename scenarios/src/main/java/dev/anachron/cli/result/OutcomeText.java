@@ -6,6 +6,7 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.replay.FailureStatus;
 import dev.anachron.run.replay.Regression;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,6 +11,7 @@ import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression.Changed;
 import dev.anachron.run.replay.Regression.Compared;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,7 @@ final class TestText {
     }
 
     /**
-     * One suite per test. For each variant it has a test for the events and one for each verdict.
+     * Makes one suite per test. For each variant it has a test for the events and one for each verdict.
      */
     static List<Suite> suites(List<TestResult> all) {
         return all.stream()

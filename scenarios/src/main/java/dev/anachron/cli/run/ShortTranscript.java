@@ -12,6 +12,7 @@ import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
+
 import java.util.List;
 import java.util.Optional;
 

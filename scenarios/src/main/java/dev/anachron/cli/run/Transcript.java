@@ -37,6 +37,7 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.sweep.Share;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -192,7 +193,7 @@ public final class Transcript {
         return stories;
     }
 
-    /** Of promises that were broken in the same way, the one with a story. */
+    /** Of promises that were broken in the same way, finds the promise with a story. */
     private static Optional<Finding> explained(Judged judged, List<Finding> same) {
         return same.stream().filter(judged::explains).findFirst();
     }

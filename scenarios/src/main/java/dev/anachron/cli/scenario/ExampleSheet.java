@@ -2,6 +2,7 @@ package dev.anachron.cli.scenario;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.text.Resources;
+
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -35,7 +36,7 @@ public final class ExampleSheet {
         err.println("For examples of all sections, type: anachron help validate");
     }
 
-    /** Nothing for another section, and of the faults only the kind that the path names. */
+    /** Selects no lines for another section, and of the faults only the kind that the path names. */
     private static List<String> select(List<String> lines, List<String> path) {
         if (path.stream()
                 .noneMatch(key -> lines.stream().anyMatch(line -> line.startsWith(key + ":")))) {

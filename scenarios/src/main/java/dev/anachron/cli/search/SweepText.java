@@ -12,6 +12,7 @@ import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
 import dev.anachron.sweep.Tally.Seeds;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

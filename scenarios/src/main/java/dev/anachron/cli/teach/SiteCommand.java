@@ -68,10 +68,10 @@ public final class SiteCommand extends Subcommand {
                     "Names from 'anachron list' or YAML files; by default the whole catalogue.")
     List<String> scenarios = new ArrayList<>();
 
-    /** By scenario, its text. */
+    /** Maps each scenario to its text. */
     private final Map<String, Source> sources = new HashMap<>();
 
-    /** By the name on the command line. */
+    /** Experiments are kept by their names on the command line. */
     private final Map<String, Experiment> experiments = new LinkedHashMap<>();
 
     @Option(
@@ -273,7 +273,7 @@ public final class SiteCommand extends Subcommand {
         return practices;
     }
 
-    /** As {@link #practices}, for the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
+    /** Tries and lists the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
     private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
         List<ChallengePage> pages = new ArrayList<>();
         for (ChallengePage page : ChallengePage.all(course, fitting())) {
@@ -308,7 +308,7 @@ public final class SiteCommand extends Subcommand {
         return taken ? null : site.writing(playground).call();
     }
 
-    /** All parts of the site, loaded first, so that errors are found before any run. */
+    /** Loads all parts of the site first, so that errors are found before any run. */
     private List<Site.Part> parts() throws UnknownScenarioException, InvalidScenarioException {
         Library library = new Library();
         List<Site.Part> parts = new ArrayList<>();

@@ -2,12 +2,14 @@ package dev.anachron.cli.terminal;
 
 import dev.anachron.answer.Table;
 import dev.anachron.base.ControlCharacters;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** Prints a table within a width. If it is too wide, the cells of the widest columns take several lines. */
 public final class FittedTable {
     private static final String GAP = "  ";

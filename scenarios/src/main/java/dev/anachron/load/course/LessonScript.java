@@ -17,6 +17,7 @@ import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.text.Resources;
 import dev.anachron.text.UnreadableFileException;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public record LessonScript(
             "roles", "terms", "logs", "timers", "versions", "quorums", "latencies", "operations");
 
     /**
-     * One card, and the part of a run that plays with it. With a question, it plays after the choice.
+     * A step is one card, and the part of a run that plays with it. With a question, it plays after the choice.
      *
      * @param messages the labels of those messages between nodes that are drawn, by their names
      * @param draws what nodes show beside their values

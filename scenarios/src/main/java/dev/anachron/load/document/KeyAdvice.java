@@ -19,6 +19,7 @@ import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.Place;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dev.anachron.load.knob;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class KnobScale {
                 && value.number().compareTo(high.number()) <= 0;
     }
 
-    /** Both ends, the scenario's own value, and round values between them. */
+    /** Lists both ends, the scenario's own value, and round values between them. */
     List<String> values(String own) throws Malformed {
         Quantity value = Quantity.of(own);
         if (!value.unit().equals(low.unit())) {

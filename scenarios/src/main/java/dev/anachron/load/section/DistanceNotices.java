@@ -16,6 +16,7 @@ import dev.anachron.spi.GroupCommit;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.register.RegisterWorkload;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -11,6 +11,7 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.text.Place;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

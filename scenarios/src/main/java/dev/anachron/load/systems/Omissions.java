@@ -11,6 +11,7 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Spelling;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

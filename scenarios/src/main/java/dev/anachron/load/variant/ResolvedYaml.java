@@ -14,6 +14,7 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
+
 import java.util.ArrayList;
 import java.util.List;
 

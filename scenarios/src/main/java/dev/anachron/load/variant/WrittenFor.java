@@ -12,6 +12,7 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -204,13 +204,13 @@ public record Counterfactual(
                 .orElse(Double.NaN);
     }
 
-    /** The same question for another seed. */
+    /** Asks the same question for another seed. */
     public Counterfactual from(long other) {
         return new Counterfactual(symptom, limit, asBad, alike, proof, other, events);
     }
 
     /**
-     * The same question, for which a run does not count that only ends too soon. Clients have to wait as long as before or
+     * Asks the same question, for which a run does not count that only ends too soon. Clients have to wait as long as before or
      * half a second, and for the same kind of reason.
      */
     public Counterfactual ofTheSameKind(Judged judged) {
@@ -249,7 +249,7 @@ public record Counterfactual(
     /** The state of the promise in another run. */
     public enum Answer {
         BROKEN,
-        /** It broke with another kind of evidence, or by far less. */
+        /** The promise broke with another kind of evidence, or by far less. */
         OTHERWISE,
         KEPT,
         /** A checker exceeded its budget, the run its events, a node failed, or the run ended too soon. */

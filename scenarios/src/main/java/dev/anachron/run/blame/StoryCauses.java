@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a run without each of its faults, and without all, for the sentences that follow its stories. */
 public final class StoryCauses {
-    /** With more disturbances, or in longer runs, this would take too long. */
+    /** With more disturbances, or in longer runs, the further runs would take too long. */
     private static final int DISTURBANCES_AT_MOST = 16;
 
     private static final long EVENTS_AT_MOST = 2_000_000;

@@ -3,6 +3,7 @@ package dev.anachron.run.replay;
 import dev.anachron.check.Verdict;
 import dev.anachron.report.Judged;
 import dev.anachron.result.StoredResult;
+
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

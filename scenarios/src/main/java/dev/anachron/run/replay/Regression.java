@@ -14,6 +14,7 @@ import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import dev.anachron.load.StoredScenario;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;
+
 import java.util.List;
 
 /** Loads the scenario that repeats the runs of a result. */

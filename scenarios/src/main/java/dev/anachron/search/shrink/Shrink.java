@@ -14,6 +14,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -75,7 +76,7 @@ public final class Shrink {
         return of(loaded, judged, finding, budget, watcher, setup -> true);
     }
 
-    /** The same among the set-ups that are allowed. */
+    /** Shrinks a failure among the set-ups that are allowed. */
     public static Shrunk of(
             Loaded loaded,
             Judged judged,

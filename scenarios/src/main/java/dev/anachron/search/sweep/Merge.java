@@ -12,6 +12,7 @@ import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Topic;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -45,6 +45,7 @@ import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.sweep.RunMarks;
 import dev.anachron.trace.InsightEvents;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +63,7 @@ import java.util.stream.Stream;
 public final class Trials implements Tasks<Task, List<Ending>> {
 
     private final List<Loaded> choices;
-    /** For each choice, its variants with a nemesis, by name. */
+    /** Each choice has its variants with a nemesis, by name. */
     private final List<Map<String, Draft>> drafts;
 
     private final RunLimits limits;

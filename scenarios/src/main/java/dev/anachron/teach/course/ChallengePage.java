@@ -15,6 +15,7 @@ import dev.anachron.teach.takeover.AttackSearch;
 import dev.anachron.teach.takeover.ChallengeJudge;
 import dev.anachron.teach.takeover.Counterattack;
 import dev.anachron.teach.takeover.TakenOver;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public record ChallengePage(
         return pages;
     }
 
-    /** The same page, on which settings count only if no attack on them was found. */
+    /** Makes a page on which settings count only if no attack on them was found. */
     public ChallengePage withCounterattacks() throws InvalidScenarioException {
         List<Counterattack> found = AttackSearch.of(challenge, start);
         return new ChallengePage(AttackSearch.beaten(challenge, found), name, start, found);

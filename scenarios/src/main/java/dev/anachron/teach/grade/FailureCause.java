@@ -13,6 +13,7 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Storm;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Setup;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;

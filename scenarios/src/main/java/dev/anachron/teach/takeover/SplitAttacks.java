@@ -6,6 +6,7 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
+
 import java.util.ArrayList;
 import java.util.List;
 

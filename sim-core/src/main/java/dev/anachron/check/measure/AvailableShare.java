@@ -4,6 +4,7 @@ import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class AvailableShare {
         return Double.isNaN(mean) ? 1 : mean;
     }
 
-    /** As {@link #between}, but {@code NaN} if no client was active. */
+    /** Gives the available share, or {@code NaN} if no client was active. */
     public double whileActive(long fromNanos, long toNanos) {
         double activeNanos = 0;
         double servedNanos = 0;

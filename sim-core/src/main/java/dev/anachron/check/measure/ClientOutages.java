@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

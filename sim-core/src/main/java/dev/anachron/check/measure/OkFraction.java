@@ -6,6 +6,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
+
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

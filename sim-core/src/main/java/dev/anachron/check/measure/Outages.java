@@ -6,6 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

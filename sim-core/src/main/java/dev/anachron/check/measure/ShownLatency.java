@@ -7,6 +7,7 @@ import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
+
 import java.util.Optional;
 
 /** A latency as readers get it. A percentile "of reads" counts those without an answer, whichever measure was named. */
@@ -14,7 +15,7 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
     /** Skipped requests are mentioned if they multiply the percentile by this. */
     private static final int FAR_LONGER = 2;
 
-    /** Empty if the measure is no latency, or has nothing to measure. */
+    /** The result is empty if the measure is no latency, or has nothing to measure. */
     public static Optional<ShownLatency> of(String name, Dossier run) {
         return OperationLatency.named(name)
                 .map(one -> new ShownLatency(

@@ -108,7 +108,7 @@ public record WriteOutage(NodeId client, Interval time, boolean atLeast) {
                 : !operation.command().readsOnly();
     }
 
-    /** As a sentence without its full stop. */
+    /** Describes the outage in a sentence without its full stop. */
     public String text() {
         return "reads were answered, but no write of " + client + " for "
                 + (atLeast ? "at least " : "") + SimTime.length(time.nanos()) + " from "

@@ -2,6 +2,7 @@ package dev.anachron.check.requests;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -56,7 +57,7 @@ public final class Quantiles {
         this.answers = answers;
     }
 
-    /** Its samples and these, without sorting its own again. */
+    /** Adds samples, without sorting the earlier samples again. */
     Quantiles plus(List<Sample> samples) {
         if (samples.isEmpty()) {
             return this;
@@ -80,7 +81,7 @@ public final class Quantiles {
                 : answered;
     }
 
-    /** Its answers, and these waits without one. */
+    /** Adds waits that had no answer. */
     public Quantiles with(LongStream waitsNanos) {
         return new Quantiles(
                 LongStream.concat(LongStream.of(Arrays.copyOf(nanos, answers)), waitsNanos.sorted())
@@ -88,7 +89,7 @@ public final class Quantiles {
                 answers);
     }
 
-    /** Without the waits that had no answer. */
+    /** Omits the waits that had no answer. */
     public Quantiles answered() {
         return answers == nanos.length
                 ? this

@@ -11,6 +11,7 @@ import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.trace.LoadCounts;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public record RequestAccount(
 
     private static final Dossier.Retained<Long> OVERDUE_NANOS = RequestAccount::overdueNanos;
 
-    /** Then kinds and measures divide the requests in the same way, and share their accounts. */
+    /** With only reads and writes, kinds and measures divide the requests in the same way, and share their accounts. */
     private static final Dossier.Retained<Boolean> ONLY_READS_AND_WRITES =
             RequestAccount::hasOnlyReadsAndWrites;
 
@@ -76,12 +77,12 @@ public record RequestAccount(
         }
     }
 
-    /** One for each kind of operation that has a latency. */
+    /** Makes an account for each kind of operation that has a latency. */
     public static List<RequestAccount> of(Dossier run) {
         return of(run, "").stream().filter(one -> one.sent.count() > 0).toList();
     }
 
-    /** One for each kind that a client, group or region offered; the empty name means all. */
+    /** Makes an account for each kind that a client, group or region offered; the empty name means all. */
     public static List<RequestAccount> of(Dossier run, String clients) {
         return (run.answer(ONLY_READS_AND_WRITES)
                         ? Stream.of(OperationKind.READ, OperationKind.WRITE)
@@ -91,12 +92,12 @@ public record RequestAccount(
                 .toList();
     }
 
-    /** As measures divide them: plain reads, or all other operations except those on locks. */
+    /** Divides the requests as measures do: plain reads, or all other operations except those on locks. */
     public static RequestAccount of(Dossier run, boolean reads, String clients) {
         return run.answer(new ReadsOrWrites(reads, clients));
     }
 
-    /** That of the reads; empty if there were none. */
+    /** Gives the account of the reads, which is empty if there were none. */
     public static Optional<RequestAccount> ofReads(Dossier run) {
         return of(run).stream().filter(one -> one.kind == OperationKind.READ).findFirst();
     }
@@ -242,12 +243,12 @@ public record RequestAccount(
         return sent.count() > refused.size();
     }
 
-    /** Those that got not even a refusal. */
+    /** Lists the requests that got not even a refusal. */
     public List<Operation> unanswered() {
         return Stream.concat(timedOut.stream(), abandoned.stream()).toList();
     }
 
-    /** Those that were overdue when the run ended, and might have been answered later. */
+    /** Lists the requests that were overdue when the run ended, and might have been answered later. */
     public List<Operation> unfinished() {
         return abandoned.stream()
                 .filter(one -> one.returnedNanos() == SimTime.NEVER)
@@ -259,7 +260,7 @@ public record RequestAccount(
         return fate(Stream.of(this));
     }
 
-    /** The same for several kinds or variants together. */
+    /** Tells what became of the requests of several kinds or variants together. */
     public static String fate(Stream<RequestAccount> accounts) {
         List<RequestAccount> all = accounts.toList();
         if (all.stream().allMatch(one -> one.abandoned.isEmpty() && one.refused.isEmpty())) {

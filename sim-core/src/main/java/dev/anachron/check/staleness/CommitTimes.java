@@ -86,7 +86,7 @@ public final class CommitTimes {
 
     private final WriteOrder order;
 
-    /** By version, the moment from which it names two writes of one era, and so proves nothing. */
+    /** Maps each version to the moment from which it names two writes of one era, and so proves nothing. */
     private final Map<Version, Long> reusedNanos = new LinkedHashMap<>();
 
     private final NavigableSet<Long> restartsNanos = new TreeSet<>();

@@ -11,6 +11,7 @@ import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class Staleness {
     private Staleness() {}
 
     /**
-     * One entry for each read that returned, in the order of invocation. Each read within a transaction
+     * Makes one entry for each read that returned, in the order of invocation. Each read within a transaction
      * counts. Reads of which neither value nor version tells are left out.
      */
     public static List<ReadStaleness> of(Dossier run) {
@@ -45,7 +46,7 @@ public final class Staleness {
                 : " in the whole run";
     }
 
-    /** Those that began in the measuring window, of the client, group or region of this name; of all if it is empty. */
+    /** Lists the reads that began in the measuring window, of the client, group or region of this name; of all if it is empty. */
     public static List<ReadStaleness> measured(Dossier run, String name) {
         Measuring measuring = run.load().measuring();
         if (name.isEmpty() && !measuring.hasWindow()) {

@@ -7,6 +7,7 @@ import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.ShownLatency;
+
 import java.util.Optional;
 
 /** The value of a measure as a clause: {@code 3 reads were stale}. Every lower bound is marked. */

@@ -1,6 +1,7 @@
 package dev.anachron.check.words;
 
 import dev.anachron.check.SelectedMeasure;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public record MeasureWords(String noun, String singular, String clause) {
     /** Counts of errors. */
     private static final Map<String, ErrorCount> ERRORS = new LinkedHashMap<>();
 
-    /** By a pattern of names, whose groups the words may use. The first match decides. */
+    /** The key is a pattern of names, whose groups the words may use. The first match decides. */
     private static final Map<String, MeasureWords> ALL = new LinkedHashMap<>();
 
     /**

@@ -1,6 +1,7 @@
 package dev.anachron.check.words;
 
 import dev.anachron.check.Verdict;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -20,6 +20,7 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.workload.Recipe;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -34,7 +34,7 @@ public final class SimProcess {
     /** The effects of handlers that wait for the processor or the disk. The group is open while more handlers may join its flush. */
     final CommitGroup pending = new CommitGroup();
 
-    /** Null if the processor waits for each flush. */
+    /** There is no background flush if the processor waits for each flush. */
     @Nullable
     BackgroundFlush background;
 

@@ -8,6 +8,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
+
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;

@@ -46,18 +46,18 @@ public final class Transport implements ProcessContext.Sender, Network.Carrier {
     private final Processes processes;
     private final Deque<Delivery> unused = new ArrayDeque<>();
 
-    /** By the index of the sender, and by the receiver. */
+    /** Routes are kept by the index of the sender, and by the receiver. */
     private final List<Map<NodeId, Route>> routes = new ArrayList<>();
 
     /** A cache of the routes, since every message needs one. */
     private final @Nullable Route[] recent = new Route[1024];
 
-    /** By the number of a fault, the messages that its rules hold. */
+    /** Maps the number of a fault to the messages that its rules hold. */
     private final SortedMap<Integer, List<Held>> held = new TreeMap<>();
 
     private @Nullable MessagesInFlight inFlight;
 
-    /** By receiver, the latency of the batch that is being sent; null outside of one. */
+    /** Maps each receiver to the latency of the batch that is being sent; null outside of one. */
     private @Nullable Map<NodeId, Long> batch;
 
     private record Route(NodeId from, SimProcess to, Link link) {}

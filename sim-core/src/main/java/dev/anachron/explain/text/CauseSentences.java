@@ -18,6 +18,7 @@ import dev.anachron.explain.TransactionClaim;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** The cause of a story in few words, without types of messages and numbers of entries. */
 record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blamed) {
     /** The mistakes whose details need the notation of logs or messages. */
@@ -93,7 +95,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 : Stream.concat(more.map(one -> mechanism + " " + one), Stream.of(mechanism));
     }
 
-    /** Empty if the claim has no short sentence. */
+    /** The text is empty if the claim has no short sentence. */
     private String of(Claim claim) {
         if (claim instanceof Step.Unaware unaware) {
             return after(unaware.own().node(), "still believed that it was the leader");

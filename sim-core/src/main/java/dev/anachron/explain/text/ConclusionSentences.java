@@ -12,6 +12,7 @@ import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.List;
 
 /** The sentences with which stories end. */

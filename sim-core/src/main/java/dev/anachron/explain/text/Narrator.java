@@ -18,6 +18,7 @@ import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.FaultType;
+
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 public final class Narrator {
     private final Notation notation;
 
-    /** For one story about this run. Each notation is explained where it first occurs. */
+    /** A narrator tells one story about this run. Each notation is explained where it first occurs. */
     public Narrator(Dossier run) {
         this.notation = new Notation(run);
     }
@@ -37,7 +38,7 @@ public final class Narrator {
         return claims.stream().map(this::sentence).toList();
     }
 
-    /** One claim as a sentence. */
+    /** Turns one claim into a sentence. */
     public Evidence sentence(Claim claim) {
         notation.beginSentence();
         String text = (ShortAnswer.concludes(claim) ? "So " : "") + words(claim);

@@ -21,6 +21,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

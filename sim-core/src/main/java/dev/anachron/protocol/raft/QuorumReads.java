@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class QuorumReads {
     private final Server server;
     private final Reads reads;
-    /** By client. A client has one operation at a time, so its next read replaces the last one. */
+    /** Reads are kept by client. A client has one operation at a time, so its next read replaces the last one. */
     private final Map<NodeId, Asking> asking = new LinkedHashMap<>();
 
     /** A read that waits for copies. */

@@ -457,7 +457,7 @@ final class Server {
         return Objects.requireNonNull(snapshot);
     }
 
-    /** Its own snapshot replaces the entries that it covers. */
+    /** The server's own snapshot replaces the entries that it covers. */
     void compact(Snapshot own, Outbox out) {
         out.note(new Fact.Snapshot(own.last(), false));
         keep(own, out);

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -15,15 +16,15 @@ public interface Chart extends ChartKind {
 
     /** The section of the page that shows it. */
     enum Section {
-        /** With the causes. */
+        /** The chart stands with the causes. */
         ODDS,
         /** Beside the timeline, with the errors of clocks. */
         CLOCKS,
         /** Beside the verdicts. */
         PROMISES,
-        /** With all other charts. */
+        /** The chart stands with all other charts. */
         MORE,
-        /** None, since it is only a file. */
+        /** The chart has no section, since it is only a file. */
         FILE
     }
 
@@ -64,7 +65,7 @@ public interface Chart extends ChartKind {
         return summaryHeading(judged, content, List.of(summary), empty);
     }
 
-    /** The same for a summary in clauses, the most important first. */
+    /** Makes a heading for a summary in clauses, the most important first. */
     default Figure.Heading summaryHeading(
             Judged judged, String content, List<String> clauses, boolean empty) {
         String summary = String.join("; ", clauses);

@@ -4,10 +4,12 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.model.Role;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /** The client groups that a chart tells apart, by their names; the empty name means all clients. */
 public record ClientGroups(List<String> names) {
     private static final List<Role> COLOURS =

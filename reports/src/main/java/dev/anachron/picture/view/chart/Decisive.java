@@ -17,6 +17,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record Decisive(long atNanos, String words) {
     private static final int LONGEST = 100;
 
     /**
-     * One or two moments in order: the violation of a promise, and the time before it. If all
+     * Finds one or two moments in order: the violation of a promise, and the time before it. If all
      * promises were kept, the end of a fault that had an effect.
      */
     public static List<Decisive> of(Judged judged) {

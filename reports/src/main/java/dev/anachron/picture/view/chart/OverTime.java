@@ -11,6 +11,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.report.Judged;
 import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -48,7 +49,7 @@ public final class OverTime {
         return new Figure(heading, axis(run), y, series, bands(run), List.of());
     }
 
-    /** From the start of the run to its end. */
+    /** The axis runs from the start of the run to its end. */
     public static Axis.Numbers axis(Run run) {
         return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(endNanos(run)));
     }

@@ -12,10 +12,12 @@ import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Setup;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 /** Makes the overview: a column for each variant or, without variants, for the client groups of each level and region. */
 public final class OverviewChart {
     public static final String NAME = "overview";

@@ -6,6 +6,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +15,7 @@ public final class PercentileLines {
     /** A step of a curve that is narrower than this, in nines, would not be visible. */
     private static final double NARROWEST_STEP = 0.01;
 
-    /** The same for its height, as a factor. */
+    /** A step of a line has at least this height, as a factor. */
     private static final double LOWEST_STEP = 1.05;
 
     private PercentileLines() {}

@@ -10,6 +10,7 @@ import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -15,6 +15,7 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -64,7 +65,7 @@ final class LogDiagram {
         }
     }
 
-    /** Empty for a story about something else. */
+    /** There is no diagram for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> claims) {
         Claims story = new Claims(claims);
         List<Claim> moments = LogMoments.of(story);
@@ -143,7 +144,7 @@ final class LogDiagram {
                 new Style.Classes(classes), width, bottom + PADDING, "", legend + description);
     }
 
-    /** As many whole labels as fit, and the number of the others. */
+    /** Lists as many whole labels as fit, and the number of the others. */
     private List<String> faults(LogTable table) {
         List<String> all = table.faults();
         for (int shown = all.size(); shown > 0; shown--) {

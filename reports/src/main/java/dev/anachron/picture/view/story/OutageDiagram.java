@@ -23,6 +23,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ final class OutageDiagram {
     private final double width;
     private final TimeScale scale;
 
-    /** In rows, within which they do not overlap. */
+    /** The faults stand in rows, within which they do not overlap. */
     private final List<List<Span<FaultChanged>>> faults = new ArrayList<>();
 
     private final Map<NodeId, Double> lanes = new LinkedHashMap<>();
@@ -79,7 +80,7 @@ final class OutageDiagram {
         this.arrows = new OutageArrows(scene, scale, lanes, cutY);
     }
 
-    /** Empty for a story about something else. */
+    /** There is no diagram for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         return OutageScene.of(judged.dossier(), story)
                 .filter(scene -> !scene.episodes().isEmpty())

@@ -4,6 +4,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -24,7 +25,7 @@ public record StoryDiagram(Drawing wide, Drawing slide, Drawing narrow) {
         return new StoryDiagram(byWidth.apply(WIDE), byWidth.apply(SLIDE), narrow);
     }
 
-    /** Empty if lanes with messages show the story best. */
+    /** There is no diagram if lanes with messages show the story best. */
     public static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         return TransactionDiagram.of(judged, story)
                 .or(() -> LogDiagram.of(judged, story))
@@ -32,7 +33,7 @@ public record StoryDiagram(Drawing wide, Drawing slide, Drawing narrow) {
                 .or(() -> OutageDiagram.of(judged, story));
     }
 
-    /** For a run without a story: when clients got answers, who led, and what was broken. */
+    /** For a run without a story, draws when clients got answers, who led, and what was broken. */
     public static StoryDiagram ofWholeRun(Dossier run) {
         return OutageDiagram.of(OutageScene.ofWholeRun(run));
     }

@@ -19,6 +19,7 @@ import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ final class TransactionDiagram {
         this.story = story;
     }
 
-    /** Empty for a story about something else. */
+    /** There is no diagram for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         return story.stream().anyMatch(TransactionClaim.OfTransaction.class::isInstance)
                 ? Optional.of(StoryDiagram.of(

@@ -8,6 +8,7 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.model.Role;
 import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class VersionDiagram {
 
     private VersionDiagram() {}
 
-    /** Empty for a story about something else. */
+    /** There is no diagram for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         Claims claims = new Claims(story);
         if (story.stream().noneMatch(claim -> needsVersions(claim, claims))) {

@@ -17,6 +17,7 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.story.VersionRow.Arrow;
 import dev.anachron.picture.view.story.VersionRow.Cell;
+
 import java.util.List;
 import java.util.stream.Collectors;
 

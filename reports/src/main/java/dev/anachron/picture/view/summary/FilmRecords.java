@@ -13,6 +13,7 @@ import dev.anachron.player.HeldValues;
 import dev.anachron.player.NodeStates;
 import dev.anachron.player.Numbers;
 import dev.anachron.player.Recording;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

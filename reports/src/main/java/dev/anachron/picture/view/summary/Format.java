@@ -4,6 +4,7 @@ import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.SummaryPicture.Caption;
+
 import java.util.List;
 import java.util.stream.Collectors;
 

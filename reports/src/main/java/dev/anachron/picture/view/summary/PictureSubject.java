@@ -3,6 +3,7 @@ package dev.anachron.picture.view.summary;
 import dev.anachron.base.Counts;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.CoordinationClaim;
+
 import java.util.List;
 
 /**

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+
 /** Finds the operations or facts that the picture of a finding shows. */
 public final class PictureSubjects {
     private static final int TENTH = 10;

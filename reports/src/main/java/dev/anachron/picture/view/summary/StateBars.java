@@ -37,7 +37,7 @@ final class StateBars {
     private final double half;
     private final List<MissingCopy> missing;
 
-    /** By party, the stretches of its lane that are covered. */
+    /** Maps each party to the stretches of its lane that are covered. */
     private final Map<Integer, List<Box>> covered = new TreeMap<>();
 
     /** Whether a party leads or has the lock, only believes so, or just has a value. */

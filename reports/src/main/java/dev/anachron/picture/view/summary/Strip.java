@@ -8,6 +8,7 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.Highlights;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -8,6 +8,7 @@ import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Recording;
+
 import java.util.List;
 
 /**
@@ -58,7 +59,7 @@ public record SummaryPicture(
                 : of(recording, subject, StoryDiagram.ofWholeRun(run), asked);
     }
 
-    /** The same with a diagram in place of lanes. */
+    /** Makes the picture with a diagram in place of lanes. */
     public static SummaryPicture of(
             Recording recording, PictureSubject subject, StoryDiagram diagram, boolean asked) {
         FilmRecords records = new FilmRecords(recording);

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+
 /** The stretch and the operations that a timeline emphasises for a finding. */
 public final class CloseUp {
     /** The time shown before and after the proof. */

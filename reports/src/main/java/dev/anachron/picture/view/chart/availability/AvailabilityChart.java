@@ -17,6 +17,7 @@ import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

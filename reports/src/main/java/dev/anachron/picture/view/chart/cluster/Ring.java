@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart.cluster;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Series.Vertex;
+
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;

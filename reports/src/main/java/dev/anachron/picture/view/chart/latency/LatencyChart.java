@@ -11,6 +11,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 

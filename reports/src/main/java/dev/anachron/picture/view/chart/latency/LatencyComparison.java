@@ -12,6 +12,7 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,6 +8,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -17,6 +17,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -15,6 +15,7 @@ import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** The series of a variant's latencies over time, on axes that fit all variants. */
 public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, Axis.Numbers y) {
     /** A mark that is nearer to an end of the axis than this share would be cut. */

@@ -21,6 +21,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

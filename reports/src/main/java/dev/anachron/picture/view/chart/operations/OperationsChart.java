@@ -17,6 +17,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ public final class OperationsChart extends AbstractChart implements Chart {
                         + " outcome is unknown; or the operation failed and certainly had no effect.");
     }
 
-    /** None, since the page has a more detailed timeline. */
+    /** The chart has no section, since the page has a more detailed timeline. */
     @Override
     public Section section() {
         return Section.FILE;

@@ -14,6 +14,7 @@ import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,7 +49,7 @@ public final class SameMomentComparison extends AbstractChart implements Compari
                         + " time. The dashed line is where the promise broke.");
     }
 
-    /** None, since the page shows the variants at any moment. */
+    /** The chart has no section, since the page shows the variants at any moment. */
     @Override
     public Chart.Section section() {
         return Chart.Section.FILE;

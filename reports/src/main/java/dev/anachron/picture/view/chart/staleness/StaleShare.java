@@ -8,6 +8,7 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.Optional;
 

@@ -10,6 +10,7 @@ import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -10,6 +10,7 @@ import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -16,10 +16,12 @@ import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 import dev.anachron.report.SimilarViolations;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+
 /**
  * The series of a variant's reads over time, on axes that fit all variants.
  *

@@ -17,6 +17,7 @@ import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dev.anachron.picture.view.chart.staleness;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Report;
+
 import java.util.Optional;
 
 /** The staleness chart with made-up measurements. */
