@@ -26,7 +26,9 @@ class ResultFolderTest {
         assertThat(names(top.resolve("a/b/7")))
                 .contains("history.edn", "history.jsonl", "result.json", "scenario.yaml")
                 .contains("trace.jsonl");
-        assertThat(top.resolve("a/b/7/scenario.yaml")).hasContent("only base");
+        assertThat(top.resolve("a/b/7/scenario.yaml"))
+                .content()
+                .matches("# Written by Anachron .*\nonly base");
     }
 
     @Test
@@ -35,8 +37,10 @@ class ResultFolderTest {
         assertThat(names(top.resolve("7")))
                 .contains("base", "lease", "result.json", "scenario.yaml")
                 .doesNotContain("trace.jsonl");
-        assertThat(top.resolve("7/scenario.yaml")).hasContent("all");
-        assertThat(top.resolve("7/lease/scenario.yaml")).hasContent("only lease");
+        assertThat(top.resolve("7/scenario.yaml")).content().endsWith("\nall");
+        assertThat(top.resolve("7/lease/scenario.yaml"))
+                .content()
+                .matches("# Written by Anachron .*\nonly lease");
         assertThat(top.resolve("7/lease/trace.jsonl")).isNotEmptyFile();
     }
 

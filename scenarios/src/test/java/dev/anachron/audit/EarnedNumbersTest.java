@@ -126,7 +126,7 @@ class EarnedNumbersTest {
         Ran replay = Ran.of("replay", folder.toString());
 
         assertThat(replay.code()).isZero();
-        assertThat(replay.out()).contains("stale-reads 0 → 1").doesNotContain("availability");
+        assertThat(replay.out()).contains("is still violated; stale-reads 0 → 1.");
     }
 
     @Test

@@ -218,7 +218,9 @@ class PlayerTest {
             chart.click(new Locator.ClickOptions()
                     .setPosition(middle / width * box.width, box.height / 2));
             opened.settle();
-            assertThat(opened.seconds()).isCloseTo(5, within(0.05));
+            assertThat(opened.seconds())
+                    .as("the middle of the window from 0.32 s to 10 s")
+                    .isCloseTo(5.16, within(0.05));
             assertThat(chart.locator(".playhead").getAttribute("x1"))
                     .satisfies(
                             x -> assertThat(Double.parseDouble(x)).isCloseTo(middle, within(2.0)));

@@ -47,7 +47,7 @@ class CorrectedRunsTest {
     @Test
     void replayShowsTheFirstDifferentEventAndTheChangedVerdicts() throws IOException {
         correctTheProtocol();
-        Ran ran = Ran.of("replay", result);
+        Ran ran = Ran.of("replay", result, "--details");
         assertThat(ran.code()).isOne();
         assertThat(ran.out())
                 .contains("base: differs", "identical events", "serializable violated → holds");
@@ -57,7 +57,7 @@ class CorrectedRunsTest {
     void replayNeedsNoTrace() throws IOException {
         correctTheProtocol();
         Files.delete(Path.of(result, "base", "trace.jsonl"));
-        Ran ran = Ran.of("replay", result);
+        Ran ran = Ran.of("replay", result, "--details");
         assertThat(ran.code()).isOne();
         assertThat(ran.out()).contains("cannot be read", "serializable violated → holds");
     }
@@ -68,7 +68,7 @@ class CorrectedRunsTest {
                 "result.json",
                 text -> text.replace("\"invalid\"", "\"valid\"")
                         .replaceFirst("(\"anachron\" *: *)\"[^\"]*\"", "$1\"0.0.1\""));
-        Ran ran = Ran.of("replay", result);
+        Ran ran = Ran.of("replay", result, "--details");
         assertThat(ran.code()).as("the hashes decide").isZero();
         assertThat(ran.out()).contains("base: same", "serializable holds → violated");
     }

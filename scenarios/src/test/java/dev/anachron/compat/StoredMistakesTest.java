@@ -42,7 +42,7 @@ class StoredMistakesTest {
 
     @Test
     void replayGivesANoticeForEach() {
-        Ran ran = ran(1, "replay", result);
+        Ran ran = ran(1, "replay", result, "--details");
         assertThat(ran.err().lines().filter(line -> line.contains(": notice: ")))
                 .hasSize(6);
         assertThat(ran.out()).contains("identical events");
