@@ -3,7 +3,9 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.Media;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,9 @@ class LectureTest {
     void theLinkOfEachStepOpensThatStep(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             assertThat(opened.in(1, ".tale .why").textContent()).doesNotContain("All is well");
+            assertThat(opened.page().locator(".answer .glance").textContent())
+                    .contains("has 1", "has 3")
+                    .doesNotContain("has 2");
             for (int step = 1; step < opened.in(1, ".tale .why > li").count(); step++) {
                 opened.page().evaluate("""
         step => {
@@ -98,6 +103,20 @@ class LectureTest {
             opened.press("PageUp", "ArrowLeft");
             assertThat(opened.page().evaluate("Anachron.lesson.number + Anachron.lesson.score()"))
                     .isEqualTo("0");
+        }
+    }
+
+    @Test
+    void onPaperTableAndOverviewTakeTheWholeWidth(Screen screen) {
+        try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
+            opened.page().setViewportSize(700, 1000);
+            opened.page().emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+            assertThat(opened.page().locator("#numbers").textContent()).contains("Seed 7");
+            for (String part : List.of("#numbers", "#overview")) {
+                assertThat(opened.page().locator(part).boundingBox().width)
+                        .as(part)
+                        .isGreaterThan(600);
+            }
         }
     }
 }

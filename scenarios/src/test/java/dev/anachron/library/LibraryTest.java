@@ -63,7 +63,7 @@ class LibraryTest {
                 " is a folder; expected a YAML file");
         Path result = Files.createDirectory(folder.resolve("result"));
         Path scenario = Files.writeString(result.resolve("scenario.yaml"), "name: x\n");
-        assertMessage(result, " is a folder; expected a YAML file, such as " + scenario);
+        assertThat(library().find(result.toString()).name()).isEqualTo(scenario.toString());
         assertThatThrownBy(() -> library().find("./nowhere.yaml"))
                 .hasMessage("./nowhere.yaml: there is no such file");
         assertThatThrownBy(() -> library().find("a\u0000.yaml"))

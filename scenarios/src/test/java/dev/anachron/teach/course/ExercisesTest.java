@@ -18,6 +18,7 @@ import dev.anachron.scenario.Setup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -166,21 +167,21 @@ class ExercisesTest {
     }
 
     @Test
-    void theExerciseOfTheGuideNeedsAFailover() throws Exception {
+    void theExerciseOfTheGuideNeedsABackupThatConfirms() throws Exception {
         String[] blocks =
                 Files.readString(Path.of("../docs/guide/lesson.md")).split("```(yaml)?", -1);
-        Source start = new Source(
-                "start.yaml", StartingPoint.of(new Source("failover.yaml", blocks[1]), ""));
-        Exercise exercise = SyllabusReader.read(
-                        new Source("week.yaml", blocks[7].replace("steps: steps.yaml", "")),
-                        List.of("failover"))
-                .lessons()
+        Syllabus week = SyllabusReader.read(
+                new Source("week.yaml", blocks[7].replace("steps: steps.yaml", "")),
+                List.of("failover"));
+        ChallengePage page = ChallengePage.all(
+                        week, Map.of("failover", new Source("failover.yaml", blocks[1])))
                 .get(0)
-                .exercises()
-                .get(0);
-        assertThat(solves(exercise, start, exercise.solution().get(0))).isTrue();
-        assertThat(solves(exercise, start, "cluster.settings.failover-after=50s..60s"))
-                .isFalse();
+                .withCounterattacks();
+
+        assertThat(page.flaw()).isEmpty();
+        assertThat(page.unbeaten().lines().skip(1))
+                .isNotEmpty()
+                .allMatch(choice -> choice.contains("semi-sync"));
     }
 
     @Test
