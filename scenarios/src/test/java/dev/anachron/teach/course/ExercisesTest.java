@@ -158,14 +158,6 @@ class ExercisesTest {
         assertThat(attempt.missing()).contains("succeeds before the first fault");
     }
 
-    private static boolean solves(Exercise exercise, Source start, String set) {
-        try {
-            return attempt(exercise, start, start, List.of(set)).solved();
-        } catch (InvalidScenarioException refused) {
-            return false;
-        }
-    }
-
     @Test
     void theExerciseOfTheGuideNeedsABackupThatConfirms() throws Exception {
         String[] blocks =
