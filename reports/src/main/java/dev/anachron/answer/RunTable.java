@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param notes sentences on how to read them
  */
 public record RunTable(List<Table> parts, List<String> notes) {
-    /** This value stands for a recorded history, or a page of an earlier version. */
+    /** This value is used for a recorded history, or a page of an earlier version. */
     public static final RunTable NONE = new RunTable(List.of(), List.of());
 
     private static final int ROWS_AT_MOST = 20;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * There is at least one about the decisive moment.
  */
 public record Lesson(List<Question> questions) {
-    /** This value stands for a variant in a page of an earlier version. */
+    /** This value is used for a variant in a page of an earlier version. */
     public static final Lesson NONE = new Lesson(List.of());
 
     private static final String YES = "Yes";

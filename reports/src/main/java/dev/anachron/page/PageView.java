@@ -109,7 +109,7 @@ public record PageView(
         COMMAND,
         /** There is no scenario: the page shows a recorded history. */
         HISTORY,
-        /** The value stands for a page of an earlier version, which has only the command's text to show it. */
+        /** The value is used for a page of an earlier version, which has only the command's text to show it. */
         UNKNOWN
     }
 

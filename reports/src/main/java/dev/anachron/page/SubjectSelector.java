@@ -10,7 +10,7 @@ public final class SubjectSelector {
      * @param anchor the anchor of its section
      */
     public record Choice(String anchor) {
-        /** This value stands for a page of an earlier version. */
+        /** This value is used for a page of an earlier version. */
         public static final Choice NONE = new Choice("");
     }
 }

@@ -80,7 +80,7 @@ final class Anachron {
         }
     }
 
-    /** The commands stand in the order of the help text. */
+    /** The commands are in the order of the help text. */
     private static final List<Group> GROUPS = List.of(
             new Group(
                     "Run a scenario",

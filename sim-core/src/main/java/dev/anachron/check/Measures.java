@@ -54,7 +54,7 @@ import java.util.stream.Stream;
 
 /** The catalogue of measures. */
 public final class Measures {
-    /** The measures stand in order of name. */
+    /** The measures are in order of name. */
     public static final List<Measure> ALL = Stream.of(
                     ElectionTime.ALL,
                     FreshAfter.ALL,

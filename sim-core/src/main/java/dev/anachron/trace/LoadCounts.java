@@ -30,7 +30,7 @@ public record LoadCounts(
         long messages,
         long weakReads,
         long weakReadsBehindFlush) {
-    /** This value stands for a history without a run. */
+    /** This value is used for a history without a run. */
     public static final LoadCounts NONE = new LoadCounts(
             Measuring.WHOLE_RUN,
             Measuring.WHOLE_RUN.window(),

@@ -11,7 +11,7 @@ import java.util.List;
  * @param first whether a page shows it before the picture of the story, since nothing broke
  */
 public record Overview(String title, String note, List<Column> columns, boolean first) {
-    /** This value stands for a run without requests, or a page of an earlier version. */
+    /** This value is used for a run without requests, or a page of an earlier version. */
     public static final Overview NONE = new Overview("", "", List.of(), false);
 
     /** @param figures from top to bottom; their titles are their captions */

@@ -16,13 +16,13 @@ public interface Chart extends ChartKind {
 
     /** The section of the page that shows it. */
     enum Section {
-        /** The chart stands with the causes. */
+        /** The chart is shown with the causes. */
         ODDS,
         /** Beside the timeline, with the errors of clocks. */
         CLOCKS,
         /** Beside the verdicts. */
         PROMISES,
-        /** The chart stands with all other charts. */
+        /** The chart is shown with all other charts. */
         MORE,
         /** The chart has no section, since it is only a file. */
         FILE

@@ -46,7 +46,7 @@ final class OutageDiagram {
     private final double width;
     private final TimeScale scale;
 
-    /** The faults stand in rows, within which they do not overlap. */
+    /** The faults are in rows, within which they do not overlap. */
     private final List<List<Span<FaultChanged>>> faults = new ArrayList<>();
 
     private final Map<NodeId, Double> lanes = new LinkedHashMap<>();
