@@ -2,6 +2,7 @@ package dev.anachron.export;
 
 import dev.anachron.base.Digits;
 import dev.anachron.check.Measure;
+import dev.anachron.check.lattice.Lattice;
 import dev.anachron.report.Limits;
 import dev.anachron.result.Content;
 import dev.anachron.sweep.Cell;
@@ -64,10 +65,7 @@ public final class SweepCsv {
                     heading(name, Limits.measure(name).map(Measure::unit).orElse("")),
                     ran -> ran.measures().getOrDefault(name, Double.NaN)));
         }
-        for (String name : names(
-                summary,
-                tally ->
-                        Stream.concat(tally.violated().keySet().stream(), tally.held().stream()))) {
+        for (String name : names(summary, SweepCsv::promises)) {
             columns.add(ofFinished(
                     "broke " + name,
                     ran -> ran.violated().contains(name)
@@ -80,6 +78,15 @@ public final class SweepCsv {
                         ? Csv.text(String.join(" ", ran.marks().atLeast()))
                         : ""));
         return columns;
+    }
+
+    /** A model that follows from a kept one has a column even if no run tested it. */
+    private static Stream<String> promises(Tally tally) {
+        Stream<String> implied = tally.held().stream()
+                .filter(Lattice::has)
+                .flatMap(one -> Lattice.implied(one).stream());
+        return Stream.concat(
+                tally.violated().keySet().stream(), Stream.concat(tally.held().stream(), implied));
     }
 
     private static List<String> names(Summary summary, Function<Tally, Stream<String>> ofCell) {

@@ -32,6 +32,8 @@ final class Findings {
         /** Some promise was violated. */
         VIOLATION,
         BRUTE_FORCE,
+        /** The run is not linearizable, but its versions prove sequential consistency. */
+        QUICK_PROOF,
         FINAL_READS,
         /** The final reads show that an acknowledged change is lost. */
         LOSS,

@@ -22,6 +22,7 @@ final class Judges {
             new HistoryFilesJudge(),
             new ValuesJudge(),
             new SessionsJudge(),
+            new QuickProofJudge(),
             new ClientsViewJudge(),
             new BruteForceJudge(),
             new FinalReadsJudge(),

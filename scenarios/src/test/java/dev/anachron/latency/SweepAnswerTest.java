@@ -55,6 +55,27 @@ class SweepAnswerTest {
         assertThat(Files.exists(sweep.out())).isEqualTo(code != 2);
     }
 
+    /** Raft's run is linearizable, and the quorum's only sequential. Neither lets a client read its own write. */
+    @ParameterizedTest
+    @CsvSource({"raft, strong", "quorum, one"})
+    void anUntestedGuaranteeHasNoChance(String protocol, String level) throws IOException {
+        SweepRun sweep = SweepRun.of(folder, """
+                name: e
+                duration: 2s
+                cluster: { protocol: %s, nodes: 3 }
+                network: { latency: 1ms, links: { n1->n3: 30ms, n2->n3: 30ms } }
+                clients:
+                  - { name: w, sees: [n1, n2, n3], consistency: %2$s, workload: { register: { reads: 0%% } }, rate: 10/s }
+                  - { name: r, sees: [n3, n1, n2], consistency: %2$s, workload: { register: { reads: 100%% } } }
+                about: read-your-writes
+                sweep: { seeds: 1..3 }
+                """.formatted(protocol, level));
+        assertThat(sweep.said())
+                .contains("No run measured the chance of breaking read-your-writes");
+        assertThat(sweep.column("broke monotonic-reads")).containsExactly(0, 0, 0);
+        assertThat(sweep.out().resolve("sweep.csv")).content().contains("broke read-your-writes");
+    }
+
     @Test
     void theTableHasNumbersInOneUnitAndValuesArePaired() throws IOException {
         SweepRun sweep = SweepRun.of(

@@ -14,7 +14,6 @@ import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The remains of the data of a store without a leader. A write is there as long as some node holds
@@ -35,10 +35,10 @@ import java.util.stream.Stream;
 final class VersionRemains implements Remains {
     private final DistinctVersions versions;
     private final Ancestry ancestry;
-    private final Comebacks comebacks;
+    private final Trace trace;
     private final Set<NodeId> liars;
     /** By object and node, the versions that the node has. */
-    private final SortedMap<String, SortedMap<NodeId, SortedSet<Version>>> taken = new TreeMap<>();
+    private final Map<String, Map<NodeId, SortedSet<Version>>> taken = new LinkedHashMap<>();
     /** By object, the deletions that some node has removed. */
     private final SortedMap<String, SortedSet<Version>> forgotten = new TreeMap<>();
     /** By node and object, the versions that it holds for others, and for how many. */
@@ -52,16 +52,17 @@ final class VersionRemains implements Remains {
      */
     private final SortedMap<NodeId, Integer> crashes = new TreeMap<>();
 
-    private final SortedMap<NodeId, Integer> toldAgain = new TreeMap<>();
+    private final Map<NodeId, Integer> toldAgain = new LinkedHashMap<>();
 
     /** By object, the acknowledged versions that are there. */
-    private final SortedMap<String, SortedSet<Version>> kept = new TreeMap<>();
+    private final Map<String, SortedSet<Version>> kept = new LinkedHashMap<>();
     /** Objects that lost a version of which this may have been the last copy. */
     private final SortedSet<String> doubtful = new TreeSet<>();
 
     /** The writes of each request. A retry is another write, and any of them keeps the client's change. */
     private final Map<Request, List<Write>> attempts = new LinkedHashMap<>();
 
+    private @Nullable Comebacks comebacks;
     private long nowNanos;
 
     /** The time of the call tells equal commands apart. An item is the same whenever a late retry adds it. */
@@ -79,7 +80,7 @@ final class VersionRemains implements Remains {
     VersionRemains(WriteOrder order, Trace trace) {
         this.versions = new DistinctVersions(order);
         this.ancestry = new Ancestry(versions);
-        this.comebacks = new Comebacks(trace);
+        this.trace = trace;
         this.liars = trace.aftermath().liars();
         trace.events().insights().forEach(this::see);
 
@@ -177,6 +178,7 @@ final class VersionRemains implements Remains {
         NodeId node = changed.node();
         if (changed.change() == Change.CRASHED) {
             down.add(node);
+            comebacks = comebacks == null ? new Comebacks(trace) : comebacks;
             Comebacks.Found found = comebacks.after(node, crashes.merge(node, 1, Integer::sum) - 1);
             if (found != null) {
                 replace(node, found);
@@ -292,7 +294,7 @@ final class VersionRemains implements Remains {
     }
 
     private SortedSet<Version> held(String key, NodeId node) {
-        return taken.computeIfAbsent(key, unused -> new TreeMap<>())
+        return taken.computeIfAbsent(key, unused -> new LinkedHashMap<>())
                 .computeIfAbsent(node, unused -> new TreeSet<>());
     }
 
@@ -306,7 +308,8 @@ final class VersionRemains implements Remains {
     }
 
     private boolean isThere(String key, Version version) {
-        for (SortedSet<Version> held : taken.getOrDefault(key, new TreeMap<>()).values()) {
+        for (SortedSet<Version> held :
+                taken.getOrDefault(key, new LinkedHashMap<>()).values()) {
             if (held.contains(version)) {
                 return true;
             }
@@ -331,7 +334,7 @@ final class VersionRemains implements Remains {
 
     private Stream<Version> there(String key, Set<NodeId> butNotAt) {
         return Stream.concat(
-                taken.getOrDefault(key, new TreeMap<>()).entrySet().stream()
+                taken.getOrDefault(key, new LinkedHashMap<>()).entrySet().stream()
                         .filter(node -> !butNotAt.contains(node.getKey()))
                         .flatMap(node -> node.getValue().stream()),
                 hinted.entrySet().stream()

@@ -8,6 +8,7 @@ import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.SeenInOrder;
 import dev.anachron.check.sequential.Sequential;
+import dev.anachron.check.session.Sessions;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ public final class CheckerRunner {
      */
     private static final List<String> OF_READS =
             List.of("causal", "pram", "monotonic-reads", "read-your-writes");
+
+    private static final Verdict UNRELATED =
+            Verdict.untested("Nothing to judge: no client made both operations that it relates.");
 
     private static final long LONG = 5_000_000;
     private static final Dossier.Question<Long> CLIENTS = run -> run.history().operations().stream()
@@ -97,13 +101,16 @@ public final class CheckerRunner {
                 sequential(checker, run, verdicts);
             } else if (!follows) {
                 verdicts.put(name, checker.judge(run));
+            } else if (!Sessions.couldBreak(name, run.history())) {
+                verdicts.put(name, UNRELATED);
             }
-            if (Lattice.has(name) && Lattice.is(verdicts, name, Status.VALID)) {
+            if (!follows && Lattice.has(name) && Lattice.is(verdicts, name, Status.VALID)) {
                 kept.addAll(following(name, run));
             } else if (name.equals(LINEARIZABLE)
                     && !asked.contains(SEQUENTIAL)
+                    && Sessions.readKnownObject(run.history())
                     && SeenInOrder.by(run)) {
-                verdicts.put(SEQUENTIAL, Verdict.valid("The store's log is such an order."));
+                verdicts.put(SEQUENTIAL, Verdict.valid("All operations fit the store's order."));
                 kept.add(SEQUENTIAL);
                 kept.addAll(Lattice.implied(SEQUENTIAL));
             }

@@ -66,7 +66,7 @@ public final class Order {
      * All operations, each after the previous one of its session and after the change that it saw.
      */
     public static Order causal(Dependencies on) {
-        Order order = new Order(on, everything(on), true);
+        Order order = new Order(on, everything(on.size()), true);
         for (int i = 0; i < on.size(); i++) {
             if (on.source(i) >= 0) {
                 order.add(on.source(i), i, GIVEN);
@@ -86,8 +86,8 @@ public final class Order {
         return this;
     }
 
-    private static boolean[] everything(Dependencies on) {
-        boolean[] all = new boolean[on.size()];
+    static boolean[] everything(int size) {
+        boolean[] all = new boolean[size];
         Arrays.fill(all, true);
         return all;
     }
@@ -138,7 +138,7 @@ public final class Order {
 
     /** All operations, without any order yet. */
     public static Order empty(Dependencies on) {
-        return new Order(on, everything(on), false);
+        return new Order(on, everything(on.size()), false);
     }
 
     /** Adds the order in which the store applied the changes of each object, if it is known. */
@@ -277,13 +277,20 @@ public final class Order {
 
     /** The operations in a topological order; null if there is a cycle. */
     public int @Nullable [] sorted() {
-        int size = on.size();
-        Incidence out = byStart();
+        return sorted(within, next, from, to);
+    }
+
+    /** Sorts the operations {@code within} by their successors in a session and by further edges. */
+    static int @Nullable [] sorted(boolean[] within, int[] next, IntList from, IntList to) {
+        int size = within.length;
+        Incidence out = new Incidence(size, from);
         int[] open = new int[size];
         int members = 0;
         for (int i = 0; i < size; i++) {
             members += within[i] ? 1 : 0;
-            open[i] = previous[i] >= 0 ? 1 : 0;
+            if (next[i] >= 0) {
+                open[next[i]]++;
+            }
         }
         for (int edge = 0; edge < to.size(); edge++) {
             open[to.get(edge)]++;

@@ -2,130 +2,119 @@ package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.trace.ByPosition;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A quick proof of sequential consistency: the store's own log is a valid order. This is the case
- * if every client moved only forward in the log, even if it lagged behind others, and if each read
- * returned the last write before its client's place. One pass over the history is enough; a search
- * for an order needs many.
+ * A quick proof that reads and writes of registers are sequentially consistent in the store's own
+ * order of writes. Then the session guarantees hold, too.
+ *
+ * <p>Versions give the write that each read saw, and the write that replaced it. The read belongs
+ * between these two. If that forms no cycle with the order of each session, any topological order
+ * explains all answers. Each operation adds at most three edges, however many clients there are.
  *
  * <p>If the proof fails, another order may still be valid.
  */
 public final class SeenInOrder {
-    /** By position, the write in the log and the position at which it was overwritten. */
-    private final ByPosition<Written> log = new ByPosition<>();
-    /** The position of the first write to each register. */
-    private final Map<String, Long> firstWrites = new LinkedHashMap<>();
-    /** The position in the log that each client has reached. */
-    private final Map<NodeId, Place> places = new LinkedHashMap<>();
+    private final VersionOrder versions;
+    private final IntList from = new IntList();
+    private final IntList to = new IntList();
 
-    private static final class Place {
-        long position;
+    private SeenInOrder(VersionOrder versions) {
+        this.versions = versions;
     }
 
-    private static final class Written {
-        final Operation write;
-        long overwrittenAt = SimTime.NEVER;
-
-        Written(Operation write) {
-            this.write = write;
-        }
-    }
-
-    private SeenInOrder() {}
-
-    /** Whether the log proves sequential consistency. */
+    /** Whether the versions prove sequential consistency. */
     public static boolean by(Dossier run) {
-        if (run.parts().size() > 1 || WriteOrder.of(run).leaderless()) {
-            return false; // no single log orders all writes
-        }
-        SeenInOrder seen = new SeenInOrder();
-        for (Operation operation : run.history().operations()) {
-            if (operation.outcome() != Outcome.FAIL && !seen.take(operation)) {
+        SeenInOrder seen = new SeenInOrder(VersionOrder.of(run));
+        for (History object : run.byObject()) {
+            Map<Version, Operation> writes = new LinkedHashMap<>();
+            if (!findWrites(object.operations(), writes)
+                    || !seen.addObject(object.operations(), writes)) {
                 return false;
             }
         }
-        if (!seen.isOneLog()) {
-            return false;
-        }
-        for (Operation operation : run.history().operations()) {
-            if (operation.ok() && !seen.goesForward(operation)) {
+        return seen.fitsSessions(run.history().operations());
+    }
+
+    /** Notes each write by its version. Returns false if the proof does not cover the object. */
+    private static boolean findWrites(List<Operation> ofObject, Map<Version, Operation> writes) {
+        Map<Value, Operation> unanswered = new LinkedHashMap<>();
+        for (Operation one : ofObject) {
+            if (one.isRead() || one.outcome() == Outcome.FAIL) {
+                continue;
+            }
+            if (!(one.command() instanceof Command.Write write)) {
+                return false;
+            } else if (!one.ok()) {
+                unanswered.put(write.value(), one);
+            } else if (writes.put(one.version(), one) != null) {
                 return false;
             }
         }
-        return true;
-    }
-
-    /** Notes an acknowledged write. False if the proof does not cover this operation. */
-    private boolean take(Operation operation) {
-        if (!(operation.command() instanceof Command.Write) || !operation.ok()) {
-            return operation.command() instanceof Command.Write
-                    || operation.command() instanceof Command.Read;
+        // Only a read can tell the version of a write without an answer.
+        for (Operation one : ofObject) {
+            if (one.ok() && one.isRead() && !unanswered.isEmpty()) {
+                writes.computeIfAbsent(one.version(), unused -> unanswered.remove(one.value()));
+            }
         }
-        Version version = operation.version();
-        return !version.equals(Version.NONE)
-                && log.putIfAbsent(version.position(), new Written(operation)) == null;
+        return !writes.containsKey(Version.NONE);
     }
 
-    /**
-     * Notes where each write was overwritten. False if epochs decrease along the log: then logs
-     * have diverged, and there is no single one.
-     */
-    private boolean isOneLog() {
-        Map<String, Written> last = new LinkedHashMap<>();
-        long epoch = 0;
-        for (long position = 1; position <= log.last(); position++) {
-            Written written = log.get(position);
-            if (written != null) {
-                String key = written.write.command().key();
-                Written before = last.put(key, written);
-                if (before == null) {
-                    firstWrites.put(key, position);
-                } else {
-                    before.overwrittenAt = position;
-                }
-                if (written.write.version().epoch() < epoch) {
+    /** Returns false if logs have diverged, or if a read's value is not the value of its version. */
+    private boolean addObject(List<Operation> ofObject, Map<Version, Operation> writes) {
+        Map<Version, Operation> replacedBy = new LinkedHashMap<>();
+        Version last = Version.NONE;
+        for (Version version : writes.keySet().stream().sorted().toList()) {
+            if (!versions.precedes(last, version)) {
+                return false;
+            }
+            replacedBy.put(last, writes.get(version));
+            add(writes.get(last), writes.get(version));
+            last = version;
+        }
+        for (Operation read : ofObject) {
+            if (read.ok() && read.isRead()) {
+                Operation source = writes.get(read.version());
+                boolean known = source != null || read.version().equals(Version.NONE);
+                if (!known
+                        || !read.value().equals(source == null ? Value.NIL : Effect.of(source))) {
                     return false;
                 }
-                epoch = written.write.version().epoch();
+                add(source, read);
+                add(read, replacedBy.get(read.version()));
             }
         }
         return true;
     }
 
-    /**
-     * Moves a client forward to an operation's position. False if the client had passed it already.
-     */
-    private boolean goesForward(Operation operation) {
-        Place client = places.computeIfAbsent(operation.client(), unused -> new Place());
-        long place = client.position;
-        long position = operation.version().position();
-        client.position = Math.max(place, position);
-        if (!operation.isRead()) {
-            return position > place;
+    private boolean fitsSessions(List<Operation> operations) {
+        int[] next = new int[operations.stream().mapToInt(Operation::id).max().orElse(0) + 1];
+        Arrays.fill(next, Dependencies.NONE);
+        Map<NodeId, Operation> lastAnswered = new LinkedHashMap<>();
+        for (Operation one : operations) {
+            // A write without an answer may take effect after its client's later operations.
+            add(lastAnswered.get(one.client()), one);
+            if (one.ok()) {
+                lastAnswered.put(one.client(), one);
+            }
         }
-        if (operation.version().equals(Version.NONE)) {
-            return operation.value().equals(Value.NIL)
-                    && place < firstWrites.getOrDefault(operation.command().key(), SimTime.NEVER);
-        }
-        Written read = log.get(position);
-        return read != null && place < read.overwrittenAt && tells(operation, read.write);
+        return Order.sorted(Order.everything(next.length), next, from, to) != null;
     }
 
-    private static boolean tells(Operation read, Operation write) {
-        @Nullable Value written = Effect.of(write);
-        return read.version().equals(write.version())
-                && read.command().key().equals(write.command().key())
-                && read.value().equals(written);
+    private void add(@Nullable Operation before, @Nullable Operation after) {
+        if (before != null && after != null) {
+            from.add(before.id());
+            to.add(after.id());
+        }
     }
 }

@@ -13,8 +13,24 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Whether some client made the two operations that a session guarantee relates, whatever their answers. */
-final class Sessions {
+public final class Sessions {
     private Sessions() {}
+
+    /** Returns false for a session guarantee whose two operations no client made. */
+    public static boolean couldBreak(String promise, History history) {
+        return switch (promise) {
+            case "monotonic-reads" -> readTwice(history);
+            case "read-your-writes" -> readAfterChange(history);
+            case "monotonic-writes" -> changeTwice(history);
+            case "writes-follow-reads" -> changeAfterRead(history);
+            default -> true;
+        };
+    }
+
+    /** Whether some client read an object that it had read or changed before. */
+    public static boolean readKnownObject(History history) {
+        return follows(history, any -> true, Sessions::read, true);
+    }
 
     static boolean readTwice(History history) {
         return follows(history, Sessions::read, Sessions::read, true);

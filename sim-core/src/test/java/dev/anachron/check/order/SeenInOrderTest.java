@@ -7,9 +7,10 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.sequential.Sequential;
+import dev.anachron.history.History;
 import org.junit.jupiter.api.Test;
 
-/** Whether the log is itself the one order that sequential consistency asks for; versions as index@term. */
+/** Whether the store's order of writes proves sequential consistency. Versions are written as index@term. */
 class SeenInOrderTest {
     private static final String LOG = "10 n1 apply 1@1 write x=1";
 
@@ -91,9 +92,61 @@ class SeenInOrderTest {
                 c2 read x → 7 [20,30] v1@1
                 """);
         isNoProof("""
-                c1 write x=1 [0,-]
+                c1 write x=1 [0,10] fail
                 c2 read x → 1 [20,30] v1@1
                 """);
+    }
+
+    @Test
+    void aWriteWithoutAnAnswerTakesEffectOnceAndMayBeLate() {
+        holds("""
+                c1 write x=1 [0,10] info
+                c1 read x → nil [20,30]
+                c2 read x → 1 [40,50] v1@1
+                """);
+        isNoProof("""
+                c1 write x=1 [0,10] info
+                c2 read x → 1 [20,30] v1@1
+                c2 write x=2 [40,50] v2@1
+                c2 read x → 1 [60,70] v3@1
+                """);
+        isNoProof("""
+                c2 read x → 1 [0,50] v1@1
+                c1 write x=2 [5,10] v2@1
+                c1 write x=1 [20,30] info
+                """);
+    }
+
+    /** Each object is in order by itself, but each client misses the other's write. */
+    @Test
+    void aCycleThroughTwoObjectsIsNoOrder() {
+        isNoProof("""
+                c1 write x=1 [0,10] v1@1
+                c2 write y=1 [0,10] v2@1
+                c1 read y → nil [20,30]
+                c2 read x → nil [20,30]
+                """);
+    }
+
+    /** Timestamps of different objects need not follow a client's order. */
+    @Test
+    void aStoreWithoutALeaderOrdersEachObjectByItself() {
+        assertThat(SeenInOrder.by(leaderless("""
+                c1 write x=1 [0,10] v90@1
+                c1 write y=1 [20,30] v30@2
+                c2 read y → nil [40,50]
+                c2 read x → 1 [60,70] v90@1
+                """))).isTrue();
+        assertThat(SeenInOrder.by(leaderless("""
+                c1 write x=1 [0,10] v90@1
+                c1 write x=2 [20,30] v30@2
+                """))).isFalse();
+    }
+
+    private static Dossier leaderless(String history) {
+        return Dossier.of(new History(
+                HistoryText.parse(history).operations(),
+                new History.Circumstances(true, Long.MIN_VALUE)));
     }
 
     @Test
