@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@code AppendEntries term=3 […]}, or for a key. So code can read a message without knowing its
  * protocol.
  */
-public sealed class DescriptionSearch implements Description permits Search {
+public sealed class DescriptionSearch extends StructureVisitor permits Search {
     private final String name;
     private final LongPredicate wanted;
     private final String key;
@@ -120,29 +120,12 @@ public sealed class DescriptionSearch implements Description permits Search {
 
     @Override
     public Description assign(String called, Value value) {
-        return item != null ? value(value) : Description.super.assign(called, value);
+        return item != null ? value(value) : super.assign(called, value);
     }
 
     @Override
     public Description list(List<? extends Described> items) {
         items.forEach(this::value);
-        return this;
-    }
-
-    // Parts that are never searched for
-
-    @Override
-    public Description word(String word) {
-        return this;
-    }
-
-    @Override
-    public Description value(long value) {
-        return this;
-    }
-
-    @Override
-    public Description value(String text) {
         return this;
     }
 
@@ -169,22 +152,7 @@ public sealed class DescriptionSearch implements Description permits Search {
     }
 
     @Override
-    public Description serial(long value) {
-        return this;
-    }
-
-    @Override
     public Description operation(NodeId client, long serial) {
-        return this;
-    }
-
-    @Override
-    public Description instant(long atNanos) {
-        return this;
-    }
-
-    @Override
-    public Description span(long nanos) {
         return this;
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.StructureVisitor;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The entries and commands inside a message, a saved record or an entry of any protocol. */
-public final class Contents implements Description {
+public final class Contents extends StructureVisitor {
     /** Each part with the version before it. */
     private final List<Fact.Append> parts = new ArrayList<>();
 
@@ -105,21 +106,6 @@ public final class Contents implements Description {
     }
 
     @Override
-    public Description word(String word) {
-        return this;
-    }
-
-    @Override
-    public Description value(long number) {
-        return this;
-    }
-
-    @Override
-    public Description value(String text) {
-        return this;
-    }
-
-    @Override
     public Description put(String name, long number) {
         return this;
     }
@@ -130,27 +116,12 @@ public final class Contents implements Description {
     }
 
     @Override
-    public Description serial(long number) {
-        return this;
-    }
-
-    @Override
     public Description assign(String key, long number) {
         return this;
     }
 
     @Override
     public Description assign(String key, long number, long other) {
-        return this;
-    }
-
-    @Override
-    public Description instant(long atNanos) {
-        return this;
-    }
-
-    @Override
-    public Description span(long nanos) {
         return this;
     }
 }
