@@ -1,6 +1,7 @@
 package dev.anachron.check;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Violation.WrongAnswer;
@@ -33,8 +34,12 @@ public final class WrongAnswers {
     public static WrongAnswer of(Operation answer, List<Operation> blamed, Dossier part) {
         History history = part.history();
         WriteOrder order = WriteOrder.of(part);
-        List<CommitTimes.Commit> missed =
-                answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
+        long sinceNanos = staleSinceNanos(answer, part);
+        List<CommitTimes.Commit> missed = answer.isRead()
+                ? CommitTimes.of(part).missed(answer).stream()
+                        .filter(commit -> commit.atNanos() >= sinceNanos)
+                        .toList()
+                : List.of();
         // A sum does not tell which addition it lacks, unless it lacks all.
         Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part)
                 .filter(one ->
@@ -61,7 +66,7 @@ public final class WrongAnswers {
                 .filter(one -> !one.isRead()
                         && !one.version().equals(Version.NONE)
                         && lacks(answer, one, missed, earlier, part)
-                        && isCounted(answer, one, part))
+                        && (!answer.isRead() || one.returnedNanos() >= sinceNanos))
                 .findFirst();
         if (named.isEmpty()
                 && before != null
@@ -115,14 +120,13 @@ public final class WrongAnswers {
         return new WrongAnswer(answer, null, 0, null, false, item, blamed);
     }
 
-    /** Whether the measured staleness of a read reaches back to a change. A story must not claim more. */
-    private static boolean isCounted(Operation answer, Operation change, Dossier part) {
-        return !answer.isRead()
-                || Staleness.of(part).stream()
-                        .anyMatch(one -> one.read().id() == answer.id()
-                                && one.stale()
-                                && one.staleNanos()
-                                        >= answer.invokedNanos() - change.returnedNanos());
+    /** The moment to which the measured staleness of a read reaches back. A story must not claim more. */
+    private static long staleSinceNanos(Operation read, Dossier part) {
+        return Staleness.of(part).stream()
+                .filter(one -> one.read().id() == read.id() && one.stale())
+                .mapToLong(one -> read.invokedNanos() - one.staleNanos())
+                .min()
+                .orElse(SimTime.NEVER);
     }
 
     /** Whether an answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */

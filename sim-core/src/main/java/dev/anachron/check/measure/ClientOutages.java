@@ -108,6 +108,14 @@ final class ClientOutages {
         return Deadline.isMissed(one, deadlineNanos, part.endNanos());
     }
 
+    /** A wait that ended before the window is excused, but a request without an answer never is. */
+    private boolean countsAsMissed(Operation one) {
+        return isMissed(one)
+                && (!one.ok()
+                        || one.returnedNanos()
+                                > part.load().measuring().window().fromNanos());
+    }
+
     /** An open client calls again while it waits, and the new request then shows whether it is served. */
     private Interval timeOf(int request) {
         Operation one = requests.get(request);
@@ -139,13 +147,8 @@ final class ClientOutages {
      */
     List<Interval> unavailable() {
         if (workload.nanos() == 0) {
-            // Waiting for the first election is excused, but a step without an answer never counts
-            // as served.
-            long runningNanos = part.load().measuring().window().fromNanos();
             return IntStream.range(0, requests.size())
-                    .filter(i -> isMissed(requests.get(i))
-                            && (!requests.get(i).ok()
-                                    || requests.get(i).returnedNanos() > runningNanos))
+                    .filter(i -> countsAsMissed(requests.get(i)))
                     .mapToObj(this::stepTime)
                     .toList();
         }
@@ -159,7 +162,7 @@ final class ClientOutages {
             long toNanos = i + 1 == requests.size()
                     ? part.endNanos()
                     : (time.toNanos() + callNanos(i + 1)) >>> 1;
-            if (isMissed(requests.get(i))) {
+            if (countsAsMissed(requests.get(i))) {
                 times.add(time);
                 if (!isDown(time.fromNanos())) {
                     times.add(new Interval(fromNanos, toNanos).within(workload));

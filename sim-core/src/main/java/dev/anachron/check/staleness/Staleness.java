@@ -46,7 +46,10 @@ public final class Staleness {
                 : " in the whole run";
     }
 
-    /** Lists the reads that began in the measuring window, of the client, group or region of this name; of all if it is empty. */
+    /**
+     * Lists the reads that began in the measuring window, of the client, group or region of this name; of all if it is empty.
+     * The first election excuses no stale read.
+     */
     public static List<ReadStaleness> measured(Dossier run, String name) {
         Measuring measuring = run.load().measuring();
         if (name.isEmpty() && !measuring.hasWindow()) {
@@ -54,9 +57,10 @@ public final class Staleness {
         }
         Predicate<NodeId> clients = measuring.clients(name);
         return of(run).stream()
-                .filter(one ->
-                        run.load().measures(one.read().client(), one.read().invokedNanos())
-                                && clients.test(one.read().client()))
+                .filter(one -> clients.test(one.read().client()))
+                .filter(one -> one.stale()
+                        ? measuring.givenWindow().contains(one.read().invokedNanos())
+                        : run.load().measures(one.read().client(), one.read().invokedNanos()))
                 .toList();
     }
 
