@@ -28,6 +28,7 @@ import java.util.Set;
 public final class AttackSearch {
     private static final Trees TREES = new Trees(Place.option(""));
     private static final int RANDOM_ATTACKS = 120;
+    private static final int PAIRS_OF_CLIENTS = 4;
     private static final int ACTIONS_AT_MOST = 8;
     private static final List<Long> PAUSES_MILLIS = List.of(5L, 15L, 100L, 100L, 1100L);
     private static final long AFTERWARDS_NANOS = SimTime.seconds(3);
@@ -73,11 +74,8 @@ public final class AttackSearch {
             return;
         }
         SplitAttacks splits = new SplitAttacks(setup.cluster().nodes(), challenge.fromNanos());
-        List<Tree.Mapping> reads = onePerClient(ActionKind.READ, 2);
-        for (Tree.Mapping write : onePerClient(ActionKind.WRITE, 1)) {
-            for (List<Tree.Mapping> lines : reads.stream()
-                    .flatMap(read -> splits.with(write, read).stream())
-                    .toList()) {
+        for (List<Tree.Mapping> pair : writesAndReads()) {
+            for (List<Tree.Mapping> lines : splits.with(pair.get(0), pair.get(1))) {
                 for (List<String> settings : List.copyOf(standing)) {
                     if (judge(lines).reachesByStaleRead(settings, end(lines))) {
                         keep(lines, settings);
@@ -87,12 +85,28 @@ public final class AttackSearch {
         }
     }
 
-    private List<Tree.Mapping> onePerClient(ActionKind kind, int clients) {
-        Map<String, Tree.Mapping> byClient = new LinkedHashMap<>();
-        possible(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream()
+    /** Pairs a write with a read at another node, once for each two clients. A client's {@code sees} limits its nodes. */
+    private List<List<Tree.Mapping>> writesAndReads() {
+        Map<List<String>, List<Tree.Mapping>> byClients = new LinkedHashMap<>();
+        List<Tree.Mapping> reads = firstSteps(ActionKind.READ);
+        for (Tree.Mapping write : firstSteps(ActionKind.WRITE)) {
+            for (Tree.Mapping read : reads) {
+                if (!SplitAttacks.asked(write).equals(SplitAttacks.asked(read))) {
+                    byClients.putIfAbsent(
+                            List.of(
+                                    Tree.textOf(write.value("client")),
+                                    Tree.textOf(read.value("client"))),
+                            List.of(write, read));
+                }
+            }
+        }
+        return byClients.values().stream().limit(PAIRS_OF_CLIENTS).toList();
+    }
+
+    private List<Tree.Mapping> firstSteps(ActionKind kind) {
+        return possible(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream()
                 .flatMap(List::stream)
-                .forEach(line -> byClient.putIfAbsent(Tree.textOf(line.value("client")), line));
-        return byClient.values().stream().limit(clients).toList();
+                .toList();
     }
 
     /** With other settings another node may lead, and everything may take longer. */

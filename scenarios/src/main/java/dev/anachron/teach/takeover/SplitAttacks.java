@@ -19,17 +19,18 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
     /** A read that repairs needs W nodes in its second round, so the partition may also end this long after the read began. */
     private static final List<Long> HEALING_MILLIS = List.of(0L, 2L, 5L, 13L, 32L, 80L, 200L);
 
-    /** Lists the attacks for each number of nodes that get the write. */
+    /** Lists the attacks for each number of nodes that get the write. The two steps must ask different nodes. */
     List<List<Tree.Mapping>> with(Tree.Mapping write, Tree.Mapping read) {
-        List<String> names = nodes.stream().map(NodeId::name).toList();
+        List<String> names = new ArrayList<>(nodes.stream().map(NodeId::name).toList());
+        names.removeAll(List.of(asked(write), asked(read)));
+        names.add(0, asked(write));
+        names.add(asked(read));
+        Tree.Mapping first = write.with(TREES.entry("at", after(GAP_NANOS)));
+        Tree.Mapping second = read.with(TREES.entry("at", after(READ_NANOS)));
         List<List<Tree.Mapping>> attacks = new ArrayList<>();
         for (int size = 1; size < names.size(); size++) {
             List<String> writing = names.subList(0, size);
             List<String> reading = names.subList(size, names.size());
-            Tree.Mapping first = write.with(TREES.entry("at", after(GAP_NANOS)))
-                    .with(TREES.entry("asks", writing.get(0)));
-            Tree.Mapping second = read.with(TREES.entry("at", after(READ_NANOS)))
-                    .with(TREES.entry("asks", reading.get(0)));
             Tree.Mapping split = TREES.map("at", after(0), "partition", List.of(writing, reading));
             attacks.add(List.of(split, first, second));
             for (long millis : HEALING_MILLIS) {
@@ -42,6 +43,10 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
             }
         }
         return attacks;
+    }
+
+    static String asked(Tree.Mapping step) {
+        return Tree.textOf(step.value("asks"));
     }
 
     private String after(long nanos) {

@@ -23,10 +23,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class QuorumExerciseTest {
     private static final String CASES = "src/test/resources/dev/anachron/pages/";
+    private static final String ONE_NODE_EACH =
+            "faults: []\n      clients: [{ name: bob, sees: [n3] }, { name: ann, sees: [n1] }]";
 
     @ParameterizedTest
-    @CsvSource({"3, none", "3, blocking", "5, none", "5, blocking"})
-    void onlyOverlappingQuorumsAreAccepted(int nodes, String repair) throws Exception {
+    @CsvSource({
+        "3, none, false",
+        "3, blocking, false",
+        "5, none, false",
+        "5, blocking, false",
+        "5, none, true"
+    })
+    void onlyOverlappingQuorumsAreAccepted(int nodes, String repair, boolean oneNodeEach)
+            throws Exception {
         String sizes = IntStream.rangeClosed(2, nodes).boxed().toList().toString();
         Source written = SourceFiles.read(CASES + "quorum-course.yaml", "a syllabus");
         String text = written.text()
@@ -34,6 +43,7 @@ class QuorumExerciseTest {
                 .replace("[2]", sizes)
                 .replace("read-repair: none", "read-repair: " + repair)
                 .replace("cluster.settings.read-repair: [blocking]", "")
+                .replace("faults: []", oneNodeEach ? ONE_NODE_EACH : "faults: []")
                 .replace("duration: 20s", "duration: 8s\n      cluster.nodes: " + nodes)
                 .replace("[n1, n2]", nodes == 3 ? "[n1, n2]" : "[n1, n2, n4, n5]");
         ChallengePage page = ChallengePage.all(
