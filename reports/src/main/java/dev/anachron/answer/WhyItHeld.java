@@ -23,6 +23,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Texts;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Span;
@@ -58,15 +59,20 @@ public final class WhyItHeld {
         this.reference = report.summary().focus(report.main()).orElse(null);
     }
 
-    /** The promise that the story is about: the one that another variant broke, or else the scenario's. */
+    /**
+     * Chooses the promise that the story is about: the one that another variant broke, or else one of the scenario's.
+     * A tested promise comes before an untested one.
+     */
     public static Optional<Finding> kept(Judged judged, Report report) {
-        return Stream.concat(
+        return Stream.of(
                         report.summary().focus(report.main()).stream()
                                 .map(other -> other.finding().checker()),
-                        Stream.of(report.summary().promise()))
+                        Stream.of(report.summary().promise()),
+                        judged.variant().expectations().stream().map(Expectation::subject))
+                .flatMap(names -> names)
                 .flatMap(name -> Findings.named(judged, name).stream())
                 .filter(finding -> finding.verdict().status() == Status.VALID)
-                .findFirst();
+                .min(Comparator.comparing(finding -> !finding.verdict().tested()));
     }
 
     Story story() {
@@ -92,7 +98,8 @@ public final class WhyItHeld {
         steps.sort(Comparator.comparingLong(Evidence::atNanos));
         Set<String> said = new TreeSet<>();
         steps.removeIf(step -> !said.add(step.text()));
-        return new Story("Why it held", heading(kept, mark), List.copyOf(steps));
+        String title = kept.verdict().tested() || mark.good() ? "Why it held" : "What happened";
+        return new Story(title, heading(kept, mark), List.copyOf(steps));
     }
 
     /** The kept promise, or the number of errors if these are what went wrong in the other variant. */

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class AgreementTest {
-    private static final String QUICK = "dethroned-leader,two-primaries,gc-pause-lock";
+    private static final String QUICK =
+            "dethroned-leader,two-primaries,gc-pause-lock,fencing-33-34,five-and-ten";
 
     @TempDir
     private Path folder;
