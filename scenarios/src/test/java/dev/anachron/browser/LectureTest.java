@@ -37,6 +37,7 @@ class LectureTest {
                             "Anachron.stage.play(false); Anachron.stage.go(Anachron.stage.film.story[2].atNanos - 1000)");
             opened.settle();
             assertThat(opened.page().evaluate(SHOWN)).isEqualTo(1);
+            assertThat(opened.in(1, ".tale .why > li.on time").isVisible()).isTrue();
             for (String part : List.of(".tale .why > li.on", "[data-view=cluster]")) {
                 BoundingBox box = opened.in(1, part).boundingBox();
                 assertThat(box.y)
