@@ -48,18 +48,6 @@ public record Blame(
         without = without.stream().map(List::copyOf).toList();
     }
 
-    /** A result that does not include messages. */
-    public Blame(
-            String promise,
-            List<Suspect> suspects,
-            List<List<Integer>> enough,
-            List<List<Integer>> without,
-            boolean otherwise,
-            int runs,
-            boolean complete) {
-        this(promise, suspects, enough, without, otherwise, runs, complete, null);
-    }
-
     /** This result with the messages that would have prevented the violation. */
     public Blame with(Missed found) {
         return new Blame(promise, suspects, enough, without, otherwise, runs, complete, found);

@@ -45,7 +45,14 @@ class BlameTextTest {
             """)
     void allThatCanBeSaid(String faults, String enough, String without, String told) {
         assertThat(BlameText.of(new Blame(
-                        "safe", suspects(faults), sets(enough), sets(without), false, 9, true)))
+                        "safe",
+                        suspects(faults),
+                        sets(enough),
+                        sets(without),
+                        false,
+                        9,
+                        true,
+                        null)))
                 .isEqualTo(told);
     }
 
@@ -81,7 +88,7 @@ class BlameTextTest {
                         "was lost",
                         SimTime.MILLI))
                 .toList();
-        Blame blame = new Blame("safe", List.of(), sets("-"), List.of(), false, 9, true);
+        Blame blame = new Blame("safe", List.of(), sets("-"), List.of(), false, 9, true, null);
         assertThat(BlameText.of(
                         blame.with(new Missed(missed, others, candidates, candidates > 9, 5))))
                 .isEqualTo(BlameText.of(blame) + " " + told);

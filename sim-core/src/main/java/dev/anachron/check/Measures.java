@@ -42,7 +42,6 @@ import dev.anachron.check.measure.Utilisation;
 import dev.anachron.check.measure.Versions;
 import dev.anachron.check.measure.WakeUps;
 import dev.anachron.check.measure.WithinVersions;
-import dev.anachron.check.measure.WokenAtOnce;
 
 import java.util.Comparator;
 import java.util.List;
@@ -94,8 +93,8 @@ public final class Measures {
                             new Utilisation(true),
                             new Utilisation(false),
                             new Versions(),
-                            new WakeUps(),
-                            new WokenAtOnce()))
+                            WakeUps.IN_ALL,
+                            WakeUps.AT_ONCE))
             .<Measure>flatMap(List::stream)
             .sorted(Comparator.comparing(Measure::name))
             .toList();

@@ -44,7 +44,8 @@ public final class Blaming {
                 without.stream().map(Blaming::list).toList(),
                 without.stream().anyMatch(sets::breaksOtherwiseWithout),
                 sets.runs(),
-                sets.complete));
+                sets.complete,
+                null));
     }
 
     /** A planned fault, described by its first strike. */

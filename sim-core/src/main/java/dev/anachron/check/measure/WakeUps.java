@@ -5,12 +5,24 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
 import dev.anachron.check.coordination.Wakings;
 
-/** How often a watch woke a client. */
+import java.util.function.IntBinaryOperator;
+
+/** Counts the clients that watches woke. */
 public final class WakeUps extends AbstractMeasure {
-    public WakeUps() {
-        super(
-                "wake-ups",
-                "How often clients of a coordination service were told of a change that they watched for.");
+    public static final WakeUps IN_ALL = new WakeUps(
+            "wake-ups",
+            "How often clients of a coordination service were told of a change that they watched for.",
+            Integer::sum);
+    public static final WakeUps AT_ONCE = new WakeUps(
+            "woken-at-once",
+            "The most clients that were told of one and the same change of a coordination service.",
+            Math::max);
+
+    private final IntBinaryOperator overChanges;
+
+    private WakeUps(String name, String meaning, IntBinaryOperator overChanges) {
+        super(name, meaning);
+        this.overChanges = overChanges;
     }
 
     @Override
@@ -20,7 +32,7 @@ public final class WakeUps extends AbstractMeasure {
         }
         return run.answer(Wakings.OF).stream()
                 .mapToInt(waking -> waking.clients().size())
-                .sum();
+                .reduce(0, overChanges);
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.WakeUps;
-import dev.anachron.check.measure.WokenAtOnce;
 import dev.anachron.history.History;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
@@ -216,7 +215,7 @@ class CoordinationChecksTest {
         Fact first = new Fact.Informed("queue/c1-0", false, null, new Version(1, 4));
         Fact later = new Fact.Informed("queue/c1-1", false, null, new Version(1, 5));
         Dossier run = run(noted(1, "c2", first), noted(1, "c3", first), noted(2, "c3", later));
-        assertThat(new WokenAtOnce().measure(run)).isEqualTo(2);
-        assertThat(new WakeUps().measure(run)).isEqualTo(3);
+        assertThat(WakeUps.AT_ONCE.measure(run)).isEqualTo(2);
+        assertThat(WakeUps.IN_ALL.measure(run)).isEqualTo(3);
     }
 }
