@@ -108,7 +108,7 @@
 </section>
 </main>
 <footer>
-<p class="facts"><span>${page.runs()} runs, seeds ${page.seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
+<p class="facts"><span>${page.runs()}, seeds ${page.seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
 </footer>
 @template.script(inlined = inlined)
 </body>

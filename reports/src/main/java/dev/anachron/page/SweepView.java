@@ -203,7 +203,7 @@ public record SweepView(
     }
 
     public String runs() {
-        return Long.toString(summary.runs());
+        return Counts.of(summary.runs(), "run");
     }
 
     /** Whether the outcome is news: something was expected, or the runs failed or tested nothing. */

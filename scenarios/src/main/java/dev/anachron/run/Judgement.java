@@ -99,10 +99,12 @@ public final class Judgement {
                         dossier));
     }
 
-    /** Judges a run for statistics. Promises that follow from other verdicts are not checked. */
+    /** Judges a run for statistics. A promise that follows from another is checked only if the scenario names it. */
     public static Judged inShort(Simulated run) {
-        List<String> asked =
-                run.variant().expectations().stream().map(Expectation::subject).toList();
+        List<String> asked = Stream.concat(
+                        Stream.of(run.variant().setup().measuring().about()),
+                        run.variant().expectations().stream().map(Expectation::subject))
+                .toList();
         return WHOLE.judge(
                 run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked));
     }

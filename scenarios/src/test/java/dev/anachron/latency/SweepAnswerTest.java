@@ -36,6 +36,7 @@ class SweepAnswerTest {
             latency.read.p50  | clients.c.count: 1..3                        | 0 | No setting clearly had the best
             latency.read.p99  | network.latency: [1ms, 20ms], clients.c.timeout: [30ms] | 0 | Failing: & no answer in 3 of 3 runs & of 500 needed
             latency.read.mean | cluster.handler-time: [1ms, 10ms], clients.c.rate: [400/s] | 0 | Failing: handler time = 10ms & overloaded
+            convergence       | cluster.nodes: [1]                           | 0 | No run measured the chance of breaking convergence
             serializable      | cluster.nodes: [1]                           | 0 | No run measured the chance of breaking serializable
             throughput        | clients.c.rat: [1/s, 2/s]                    | 2 | e.yaml:7:47: & did you mean 'rate'
             throughput        | clients.c.rate: [1/s, 2]                     | 2 | e.yaml:7:53: '2' has no unit
@@ -160,7 +161,8 @@ class SweepAnswerTest {
         assertThat(folder.resolve("site/index.html")).content().contains("experiments/e.html");
         assertThat(folder.resolve("site/experiments/e.html"))
                 .content()
-                .contains("The median read latency was lowest", "--set network.latency=500us");
+                .contains("The median read latency was lowest", "--set network.latency=500us")
+                .contains("<a href=\"../index.html\">Back to the course</a>");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class SweepText {
         SweepView page = SweepView.of(summary);
         terminal.out()
                 .println(terminal.bold(summary.design().scenario()) + ", seeds " + page.seeds()
-                        + ": " + page.runs() + " runs, Anachron " + page.version());
+                        + ": " + page.runs() + ", Anachron " + page.version());
         if (!page.answer().isEmpty()) {
             terminal.out().println();
             Layout.wrapping(terminal).line(page.answer());
