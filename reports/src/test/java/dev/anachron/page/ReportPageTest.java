@@ -43,6 +43,13 @@ class ReportPageTest {
     }
 
     @Test
+    void aScenarioWithoutAQuestionHasAHeadingAndATitle() {
+        assertThat(ReportPage.html(SampleReport.empty("")))
+                .containsPattern("<title>\\w[^<–]*</title>")
+                .containsPattern("<h1>\\w[^<]*</h1>");
+    }
+
+    @Test
     void thePolicyNamesTheHashesOfWhatIsInline() throws Exception {
         String policy =
                 between(PAGE, "Content-Security-Policy\" content=\"", "\"").replace("&#39;", "'");
