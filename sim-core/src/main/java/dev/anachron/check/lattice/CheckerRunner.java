@@ -53,6 +53,9 @@ public final class CheckerRunner {
             checkers.stream()
                     .filter(one -> one.name().equals(LINEARIZABLE))
                     .forEach(one -> verdicts.put(LINEARIZABLE, one.judge(run)));
+            if (verdicts.containsKey(SEQUENTIAL) && !holds(LINEARIZABLE, verdicts)) {
+                proveSequential(run, verdicts);
+            }
         }
         for (Checker checker : checkers) {
             if (!checker.name().equals(SEQUENTIAL)
@@ -60,11 +63,9 @@ public final class CheckerRunner {
                 verdicts.put(checker.name(), judge(checker, run, verdicts));
             }
         }
-        for (Checker checker : checkers) {
-            if (checker.name().equals(SEQUENTIAL)) {
-                sequential(checker, run, verdicts);
-            }
-        }
+        checkers.stream()
+                .filter(one -> one.name().equals(SEQUENTIAL) && !holds(SEQUENTIAL, verdicts))
+                .forEach(one -> sequential(one, run, verdicts));
         return closed(verdicts);
     }
 
@@ -73,10 +74,10 @@ public final class CheckerRunner {
         return run.answer(CLIENTS) * run.history().operations().size() > LONG;
     }
 
-    /** Does not search for what follows from linearizability, which was judged first. */
+    /** Does not search for what follows from a stronger model that was judged first. */
     private static Verdict judge(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
         return checker instanceof OrderChecker order
-                        && Lattice.is(verdicts, LINEARIZABLE, Status.VALID)
+                        && (holds(LINEARIZABLE, verdicts) || holds(SEQUENTIAL, verdicts))
                         && Lattice.implied(LINEARIZABLE).contains(checker.name())
                 ? isLong(run) ? Verdict.unknown("") : order.atOnce(run)
                 : checker.judge(run);
@@ -104,18 +105,28 @@ public final class CheckerRunner {
             } else if (!Sessions.couldBreak(name, run.history())) {
                 verdicts.put(name, UNRELATED);
             }
-            if (!follows && Lattice.has(name) && Lattice.is(verdicts, name, Status.VALID)) {
+            if (!follows && Lattice.has(name) && holds(name, verdicts)) {
                 kept.addAll(following(name, run));
             } else if (name.equals(LINEARIZABLE)
                     && !asked.contains(SEQUENTIAL)
-                    && Sessions.readKnownObject(run.history())
-                    && SeenInOrder.by(run)) {
-                verdicts.put(SEQUENTIAL, Verdict.valid("All operations fit the store's order."));
+                    && proveSequential(run, verdicts)) {
                 kept.add(SEQUENTIAL);
                 kept.addAll(Lattice.implied(SEQUENTIAL));
             }
         }
         return closed(verdicts);
+    }
+
+    /** Notes the verdict if a run tests sequential consistency, and its versions prove it. */
+    private static boolean proveSequential(Dossier run, Map<String, Verdict> verdicts) {
+        if (Sessions.readKnownObject(run.history()) && SeenInOrder.by(run)) {
+            verdicts.put(SEQUENTIAL, Verdict.valid("All operations fit the store's order."));
+        }
+        return holds(SEQUENTIAL, verdicts);
+    }
+
+    private static boolean holds(String name, Map<String, Verdict> verdicts) {
+        return Lattice.is(verdicts, name, Status.VALID);
     }
 
     /**
@@ -138,7 +149,7 @@ public final class CheckerRunner {
 
     /** Searches for an order only if the other verdicts leave the question open. */
     private static void sequential(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
-        if (Lattice.is(verdicts, LINEARIZABLE, Status.VALID)) {
+        if (holds(LINEARIZABLE, verdicts)) {
             verdicts.put(SEQUENTIAL, Sequential.ofLinearizable(run));
         } else if (!Lattice.MAP.followsFromWeaker(verdicts, SEQUENTIAL)) {
             verdicts.put(SEQUENTIAL, checker.judge(run));
@@ -156,7 +167,7 @@ public final class CheckerRunner {
      */
     public static Map<String, Verdict> closed(Map<String, Verdict> verdicts) {
         Map<String, Verdict> closed = new LinkedHashMap<>(verdicts);
-        if (Lattice.is(verdicts, LINEARIZABLE, Status.VALID)) {
+        if (holds(LINEARIZABLE, verdicts)) {
             keep(closed, LINEARIZABLE);
             return tested(closed);
         }
@@ -166,7 +177,7 @@ public final class CheckerRunner {
             }
         }
         for (Level level : Lattice.LEVELS) {
-            if (Lattice.is(closed, level.name(), Status.VALID)) {
+            if (holds(level.name(), closed)) {
                 keep(closed, level.name());
             }
         }
@@ -182,7 +193,7 @@ public final class CheckerRunner {
             if (own != null && own.status() == Status.VALID && !own.tested()) {
                 Lattice.implied(level.name()).stream()
                         .filter(OF_READS::contains)
-                        .filter(weaker -> Lattice.is(verdicts, weaker, Status.VALID)
+                        .filter(weaker -> holds(weaker, verdicts)
                                 && verdicts.getOrDefault(weaker, own).tested())
                         .findFirst()
                         .ifPresent(weaker -> verdicts.put(

@@ -124,6 +124,21 @@ class LatticeTest {
         }
     }
 
+    /** The checkers of the weaker models would need memory for 2,500 clients times 5,001 operations. */
+    @Test
+    void theStoresOrderDecidesARunWithManyClients() {
+        StringBuilder history = new StringBuilder("w write x=1 [0,9] v1@1");
+        for (int client = 1; client <= 2_500; client++) {
+            history.append(";c" + client + " read x → nil [10,19]");
+            history.append(";c" + client + " read x → 1 [20,29] v1@1");
+        }
+        assertThat(verdict(history.toString(), "linearizable").status()).isEqualTo(Status.INVALID);
+        assertThat(verdict(history.toString(), "causal").reason())
+                .isEqualTo("It follows from sequential, which holds.");
+        assertThat(verdict(history + ";c1 read x → nil [30,39]", "causal").status())
+                .isEqualTo(Status.INVALID);
+    }
+
     /** Whoever of two was seen, it is kept; and what cannot be told is said. */
     @Test
     void twoWritesOfOneValue() {
