@@ -55,6 +55,9 @@ public final class SweepLoader {
      */
     public void reachVariants(List<List<String>> combinations, List<String> only)
             throws InvalidScenarioException {
+        if (varied.isEmpty()) {
+            return;
+        }
         for (Plan plan : read(combinations.get(0), only).selected()) {
             varied.forEach((path, place) -> {
                 Repeated one = new Repeated(plan.name(), path);

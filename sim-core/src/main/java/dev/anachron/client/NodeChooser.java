@@ -253,8 +253,11 @@ final class NodeChooser {
         ReadPolicy policy = policy(request, session);
         List<NodeId> nodes = session.reachable();
         if (policy.equals(ReadPolicies.NEAREST)) {
-            nodes = orders.computeIfAbsent(
-                    nodes, all -> context.turns().take(all, context.reach()));
+            if (session.nearestFirst == null) {
+                session.nearestFirst = orders.computeIfAbsent(
+                        nodes, all -> context.turns().take(all, context.reach()));
+            }
+            nodes = session.nearestFirst;
         } else if (policy.equals(ReadPolicies.REPLICAS) && nodes.size() > 1) {
             NodeId primary = Objects.requireNonNullElse(
                     session.leader(),

@@ -20,6 +20,9 @@ public final class Session {
     private final transient Reach reach;
     private final List<NodeId> reachable;
 
+    /** {@link NodeChooser} keeps its order of the reachable nodes here, since each request needs it. */
+    transient @Nullable List<NodeId> nearestFirst;
+
     private @Nullable NodeId leader;
     private @Nullable NodeId lastAsked;
     private final LocalClock clock;

@@ -3,10 +3,8 @@ package dev.anachron.check.invariant;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Verdict;
-import dev.anachron.spi.Fact;
 import dev.anachron.trace.LogStates;
 import dev.anachron.trace.TraceEvent.Insight;
-import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 import java.util.Map;
@@ -46,7 +44,7 @@ final class Invariants {
             throw new IllegalArgumentException("several shards have no log in common");
         }
         Guard guard = new Guard(invariants, new LogStates(false));
-        if (hasFacts(part)) {
+        if (hasWatchedFacts(invariants, part)) {
             for (Insight event : part.trace().events().insights()) {
                 if (guard.see(event) != null && guard.areAllBroken()) {
                     break;
@@ -56,13 +54,10 @@ final class Invariants {
         return guard.verdicts();
     }
 
-    /** Whether there are facts other than answers to clients. */
-    private static boolean hasFacts(Dossier part) {
-        for (Insight event : part.trace().events().insights()) {
-            if (event instanceof Noted noted && !(noted.fact() instanceof Fact.Served)) {
-                return true;
-            }
-        }
-        return false;
+    /** A store without a log notes many facts that no invariant watches. */
+    private static boolean hasWatchedFacts(List<Invariant> invariants, Dossier part) {
+        return invariants.stream()
+                .flatMap(one -> one.watched().stream())
+                .anyMatch(part.trace().events()::hasNoted);
     }
 }

@@ -2,7 +2,6 @@ package dev.anachron.check.register;
 
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
@@ -11,9 +10,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 
 /** Judges each read of each register separately. Objects that are not registers are skipped. */
 public abstract class ReadsOfRegisters extends AbstractChecker {
@@ -21,8 +18,6 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
     public static final Verdict NOT_JUDGED = Verdict.untested(
             "This is a promise about registers, which are only read, written and deleted, and no"
                     + " object here is one.");
-
-    private static final Question<List<Register>> REGISTERS = ReadsOfRegisters::registers;
 
     ReadsOfRegisters(String name, String promise) {
         super(name, promise);
@@ -47,7 +42,11 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
             return NOT_JUDGED;
         }
         long judged = 0;
-        for (Register register : run.answer(REGISTERS)) {
+        for (History ofObject : run.byObject()) {
+            Register register = Register.of(ProgramOrder.moved(ofObject.operations()));
+            if (register == null) {
+                continue;
+            }
             for (Operation read : register.reads()) {
                 if (!binds(register, read)) {
                     continue;
@@ -64,17 +63,6 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
                         "No such read of a register could have returned a value that was too old.")
                 : Verdict.valid("All reads of registers that could have been wrong are right ("
                         + judged + ").");
-    }
-
-    private static List<Register> registers(Dossier run) {
-        List<Register> registers = new ArrayList<>();
-        for (History ofObject : run.byObject()) {
-            Register register = Register.of(ProgramOrder.moved(ofObject.operations()));
-            if (register != null) {
-                registers.add(register);
-            }
-        }
-        return registers;
     }
 
     private static Verdict invalid(Breach breach, OperationWords words) {

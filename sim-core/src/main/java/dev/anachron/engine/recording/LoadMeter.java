@@ -96,8 +96,8 @@ public final class LoadMeter {
 
     void returned(Operation operation) {
         NodeId client = operation.client().owner();
-        LoadCounts.Client plan = clients.get(client);
-        if (start != null && !operation.ok() && plan != null && plan.workload().nanos() > 0) {
+        LoadCounts.Client plan = operation.ok() ? null : clients.get(client);
+        if (start != null && plan != null && plan.workload().nanos() > 0) {
             start.failed(operation.id(), client);
         }
         if (start != null && start.endsWith(operation.id(), loop.nowNanos())) {

@@ -22,6 +22,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -47,7 +48,7 @@ final class Coordinator {
     private final RandomStream draws;
     private final SortedMap<Ticket, Round> rounds = new TreeMap<>();
     /** The latest request of each client. */
-    private final SortedMap<NodeId, Ticket> latest = new TreeMap<>();
+    private final Map<NodeId, Ticket> latest = new LinkedHashMap<>();
 
     /** Rounds whose answer waits until its version's time is past. */
     private final SortedMap<Ticket, Round> early = new TreeMap<>();
