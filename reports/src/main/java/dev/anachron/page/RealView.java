@@ -75,7 +75,7 @@ public final class RealView {
         return "The simulation " + (where.isEmpty() ? "agrees" : "disagrees") + " with "
                 + servers(comparison)
                 + (where.isEmpty() ? "." : " on " + String.join("; on ", where) + ".")
-                + (latencies ? " RequestAccount differ; the real ones depend on this machine." : "")
+                + (latencies ? " Latencies differ; the real ones depend on this machine." : "")
                 + busy(comparison);
     }
 

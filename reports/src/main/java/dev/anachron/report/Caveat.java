@@ -15,14 +15,27 @@ import java.util.stream.Stream;
  * What a reader must know beside the answer: the model leaves out what the run uses, or the run could not test its question.
  *
  * @param text whole sentences
+ * @param ofAnySeed those sentences without the nodes and times of this run, so that a sweep can count them
  * @param onlyIfAll whether it matters only if all compared runs have such a caveat: strong reads are a fair baseline for weak ones
  */
-public record Caveat(String text, boolean onlyIfAll) implements Serializable {
+public record Caveat(String text, String ofAnySeed, boolean onlyIfAll) implements Serializable {
     private static final int NAMES_AT_MOST = 3;
+
+    /** A caveat whose words do not depend on the seed. */
+    public Caveat(String text, boolean onlyIfAll) {
+        this(text, text, onlyIfAll);
+    }
+
+    /** This caveat as a sweep keeps it. */
+    public Caveat inSweep() {
+        return new Caveat(ofAnySeed, onlyIfAll);
+    }
 
     public static List<Caveat> of(Judged judged) {
         return Stream.concat(
-                        UntestedQuestion.reason(judged).stream(),
+                        Stream.concat(
+                                SurprisingTargets.of(judged),
+                                UntestedQuestion.reason(judged).stream()),
                         Stream.of(
                                         UnintendedEffects.of(judged),
                                         judged.variant().omissions().stream(),

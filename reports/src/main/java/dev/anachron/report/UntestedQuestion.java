@@ -4,20 +4,22 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.staleness.Staleness;
-import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
-import dev.anachron.fault.Targets;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the reason why a run could not test its question. */
@@ -27,6 +29,14 @@ final class UntestedQuestion {
     /** The promises and measures that need a read at a lagging replica. */
     private static final Pattern OF_OLD_READS = Pattern.compile(
             "stale.*|linearizable|sequential|causal|pram|regular|read-your-writes|monotonic-reads|consistent-prefix");
+
+    private static final Set<FaultType> LAGGING = EnumSet.of(
+            FaultType.PARTITION,
+            FaultType.DELAY,
+            FaultType.LOSS,
+            FaultType.HOLD,
+            FaultType.JAM,
+            FaultType.BANDWIDTH);
 
     private final Judged judged;
     private final Setup setup;
@@ -47,11 +57,10 @@ final class UntestedQuestion {
         }
         UntestedQuestion run = new UntestedQuestion(judged);
         return run.noElection()
-                .or(run::noLeaderToStrike)
-                .or(run::leaderOutOfSight)
+                .map(text -> new Caveat(text, false))
+                .or(new UnreachableLeader(judged, run.service)::caveat)
                 .or(run::readsUnanswered)
                 .or(run::noFinalReads)
-                .map(text -> new Caveat(text, false))
                 .or(run::noLaggingReplicaRead);
     }
 
@@ -91,48 +100,8 @@ final class UntestedQuestion {
                 : Optional.empty();
     }
 
-    private Optional<String> leaderOutOfSight() {
-        if (service.writesAnywhere() || !setup.cluster().shards().routers().isEmpty()) {
-            return Optional.empty();
-        }
-        return setup.clients().stream()
-                .map(Setup.ClientPlan::settings)
-                .flatMap(client -> leaderOutOfSight(client).stream())
-                .findFirst();
-    }
-
-    private Optional<String> leaderOutOfSight(ClientSettings client) {
-        boolean strong = !service.readsAnywhere(client.levels().reads());
-        boolean sticky = strong
-                && client.policy().equals(ReadPolicies.STICKY)
-                && client.sees().size() > 1;
-        List<NodeId> allowed = sticky ? client.sees().subList(0, 1) : client.sees();
-        if (allowed.size() == setup.cluster().nodes().size()) {
-            return Optional.empty();
-        }
-        List<Operation> forLeader =
-                judged.dossier().byClient().getOrDefault(client.id(), List.of()).stream()
-                        .filter(one -> one.isRead() ? strong : !sticky)
-                        .toList();
-        if (forLeader.stream().anyMatch(Operation::ok)
-                || forLeader.stream().noneMatch(one -> one.outcome() == Outcome.FAIL)) {
-            return Optional.empty();
-        }
-        List<NodeId> leaders = leaderships().stream()
-                .filter(span -> span.toNanos() > forLeader.get(0).invokedNanos())
-                .map(RoleSpan::node)
-                .distinct()
-                .toList();
-        return leaders.isEmpty() || leaders.stream().anyMatch(allowed::contains)
-                ? Optional.empty()
-                : Optional.of("The client " + client.id() + " may not ask the leader "
-                        + leaders.get(leaders.size() - 1) + ": its '"
-                        + (sticky ? "routing" : "sees")
-                        + "' allows only " + NodeId.list(allowed) + ".");
-    }
-
     /** A store that answers no read for most of a run has few chances to return an old value. */
-    private Optional<String> readsUnanswered() {
+    private Optional<Caveat> readsUnanswered() {
         if (setup.measuring().about().isEmpty()
                 ? judged.variant().expectations().stream()
                         .limit(1)
@@ -153,28 +122,21 @@ final class UntestedQuestion {
                         && one.returnedNanos() != SimTime.NEVER)
                 .count();
         return failed > 1 && lastNanos < judged.run().simulatedNanos() / 2 && !hasOldRead()
-                ? Optional.of("No read was answered"
-                        + (lastNanos == 0 ? "" : " after " + SimTime.moment(lastNanos)) + ".")
+                ? Optional.of(new Caveat(
+                        "No read was answered"
+                                + (lastNanos == 0 ? "" : " after " + SimTime.moment(lastNanos))
+                                + ".",
+                        "No read was answered in the second half of the run.",
+                        false))
                 : Optional.empty();
     }
 
-    /** Random faults often strike during an election, which is no mistake of the scenario. */
-    private Optional<String> noLeaderToStrike() {
-        return judged.run().faults().stream()
-                .filter(fault -> judged.variant().drawn().isNothing()
-                        && fault.nobody().stream()
-                                .map(Targets::role)
-                                .anyMatch(Targets.LEADERS::contains))
-                .findFirst()
-                .map(fault -> "No node led at " + SimTime.moment(fault.atNanos())
-                        + ", so 'leader' in the " + fault.type().noun() + " matched none.");
-    }
-
-    private Optional<String> noFinalReads() {
+    private Optional<Caveat> noFinalReads() {
         return Findings.named(judged, setup.measuring().about())
                 .filter(one ->
                         one.checker().equals("convergence") && !one.verdict().tested())
-                .map(one -> "To compare the copies in the end, add 'final-reads'.");
+                .map(one ->
+                        new Caveat("To compare the copies in the end, add 'final-reads'.", false));
     }
 
     private Optional<Caveat> noLaggingReplicaRead() {
@@ -184,11 +146,58 @@ final class UntestedQuestion {
                 && !service.writesAnywhere()
                 && !allReadsAreStrong();
         boolean open = judged.expectations().isEmpty() && (isAboutOldReads() || weakOnly);
-        return (missed || open) && !hasOldRead()
-                ? oneCopyRead()
-                        .map(text -> new Caveat(
-                                text, !missed && (service.leaderless() || allReadsAreStrong())))
-                : Optional.empty();
+        boolean faultsOnly = judged.expectations().isEmpty()
+                && setup.measuring().about().isEmpty()
+                && !laggards().isEmpty();
+        if (!(missed || open || faultsOnly) || hasOldRead()) {
+            return Optional.empty();
+        }
+        return oneCopyRead()
+                .filter(text -> missed || open)
+                .map(text -> new Caveat(text, !missed))
+                .or(() -> unreadReplicas(!missed));
+    }
+
+    /** The parties of the faults that can leave a running replica behind. */
+    private Set<NodeId> laggards() {
+        return judged.run().faults().stream()
+                .filter(fault -> LAGGING.contains(fault.type()))
+                .flatMap(fault -> fault.parties().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<Caveat> unreadReplicas(boolean onlyIfAll) {
+        Set<NodeId> serving = judged.run()
+                .history()
+                .reads()
+                .flatMap(one -> Stream.ofNullable(one.servedBy()))
+                .collect(Collectors.toSet());
+        if (serving.isEmpty()
+                || allReadsAreStrong()
+                || !setup.cluster().shards().routers().isEmpty()) {
+            return Optional.empty();
+        }
+        Settings settings = setup.cluster().settings();
+        List<NodeId> nodes = setup.cluster().nodes();
+        Set<NodeId> laggards = laggards();
+        List<NodeId> unread = nodes.stream()
+                .limit(nodes.size() - settings.number("watchers", 0))
+                .filter(node -> !serving.contains(node)
+                        && (laggards.isEmpty() ? service.leaderless() : laggards.contains(node)))
+                .filter(node ->
+                        leaderships().stream().noneMatch(span -> span.node().equals(node)))
+                .filter(node -> setup.clients().stream()
+                        .map(Setup.ClientPlan::settings)
+                        .anyMatch(client -> client.sees().contains(node)))
+                .toList();
+        boolean roams = setup.clients().stream()
+                .anyMatch(one -> one.settings().policy().equals(ReadPolicies.ROAMING));
+        String rest = " served no client's read"
+                + (roams ? "." : "; 'routing: roaming' lets clients ask every node.");
+        return unread.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Caveat(
+                        FaultWords.parties(unread) + rest, "A replica" + rest, onlyIfAll));
     }
 
     private Optional<String> oneCopyRead() {

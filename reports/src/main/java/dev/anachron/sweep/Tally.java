@@ -186,23 +186,9 @@ public final class Tally {
         return held.contains(promise) || violated.containsKey(promise);
     }
 
-    /** The caveats that all runs have, and the commonest other one with the number of its runs, unless the setting fails anyway. */
-    List<Caveat> caveats() {
-        return Stream.concat(
-                        caveats.entrySet().stream()
-                                .filter(one -> one.getValue() < ended
-                                        && failures.values().stream()
-                                                .noneMatch(FailureCount::areMany))
-                                .max(Map.Entry.comparingByValue())
-                                .stream()
-                                .map(one -> new Caveat(
-                                        one.getKey().text() + " That concerns " + one.getValue()
-                                                + " of " + ended + " runs.",
-                                        one.getKey().onlyIfAll())),
-                        caveats.entrySet().stream()
-                                .filter(one -> one.getValue() == ended)
-                                .map(Map.Entry::getKey))
-                .toList();
+    /** The number of runs with each caveat. */
+    public Map<Caveat, Long> caveats() {
+        return Collections.unmodifiableMap(caveats);
     }
 
     /** The number of runs that ended before the time that a measure measures. */

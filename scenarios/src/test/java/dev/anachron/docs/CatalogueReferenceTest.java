@@ -155,11 +155,13 @@ class CatalogueReferenceTest {
     }
 
     private void fault(FaultKind kind) {
+        String role = List.of("timeout", "transfer").contains(kind.name()) ? "follower" : "leader";
         String shape = switch (kind.shape()) {
-            case TARGETS -> "`" + kind.name() + ": leader` or `" + kind.name() + ": [n1, n2]`";
+            case TARGETS ->
+                "`" + kind.name() + ": " + role + "` or `" + kind.name() + ": [n1, n2]`";
             case PARTIES ->
-                "`" + kind.name() + ": leader`, `" + kind.name() + ": [n1, c1]` or `" + kind.name()
-                        + ": { on: leader, … }`";
+                "`" + kind.name() + ": " + role + "`, `" + kind.name() + ": [n1, c1]` or `"
+                        + kind.name() + ": { on: " + role + ", … }`";
             case GROUPS ->
                 "`" + kind.name() + ": [[leader], [others]]`; one way: `" + kind.name()
                         + ": { from: [n1], to: [n2] }`; single links: `" + kind.name()

@@ -23,7 +23,8 @@ class CaveatsTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.set(1, Case.FOLDER.resolve(words.get(1) + ".yaml").toString());
         words.addAll(List.of("--out", folder.toString()));
-        return Ran.of(words.toArray(String[]::new)).out().replaceAll("\\s+", " ");
+        Ran ran = Ran.of(words.toArray(String[]::new));
+        return (ran.err() + ran.out()).replaceAll("\\s+", " ");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -38,7 +39,19 @@ class CaveatsTest {
             run far-replica --no-report --set clients.alice.sees=eu1                   | went to one node
             run only-a-follower --no-report                                            | c may not ask the leader n1
             run bounded-untested --no-report                                           | No read was answered after 0.9
-            sweep fixed-timeout                                                        | 'election-timeout' has no range
+            run nobody-asks --no-report                                                | n3 served no client's read
+            sweep nobody-asks --seeds 1..3                                             | A replica served no client's read
+            run writer-left-behind --no-report                                         | writer may not ask the leader n2: its 'sees' allows only n1
+            sweep writer-left-behind --seeds 1..6 --set faults=none                    | writer may not ask the leader: its 'sees' allows only n1. That concerns
+            run followers-means-all --no-report                                        | In ‘base’: No node led at 0.000 s, so 'followers' in the delay matched every live node
+            sweep followers-means-all --seeds 1..2                                     | 'followers' in the delay matched every live node
+            run gc-on-leader --no-report                                               | In ‘base’: The garbage collection stayed with n1 after n2 replaced it
+            sweep gc-leader --seeds 1..2                                               | The garbage collection stayed with a node that no longer led
+            sweep delay-stays-on-old-leader                                            | The delay stayed with a node that no longer led
+            run loss-is-not-packet-loss --no-report --variant etcd                     | TCP would send it again
+            run in-no-region --no-report                                               | n4, n5 and c are in no region, and so 1 ms from every region
+            run every-has-no-gap --no-report                                           | 'every' leaves no gap
+            sweep fixed-timeout                                                        | and 'election-timeout' has no range
             """)
     void theAnswerHasItsCaveat(String command, String caveat) {
         assertThat(said(command)).containsOnlyOnce(caveat).doesNotContain("little was tested");
@@ -56,6 +69,9 @@ class CaveatsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             cassandra-healthy | duration=2s
+            gc-on-leader      | faults.1.gc.retarget=true
+            nobody-asks       | clients.c.routing=roaming
+            writer-left-behind | clients.writer.sees=[n1, n2, n3]
             roaming-strong    | clients.user.consistency=eventual
             only-a-follower   | clients.c.sees=[n3, n1]
             fixed-timeout     | cluster.settings.election-timeout=150ms..300ms

@@ -148,6 +148,9 @@ public final class Client implements Node {
 
     public Client(ClientSettings settings, @Nullable Workload workload, ClientContext context) {
         this(settings, workload, context, new NodeChooser(settings, context));
+        if (workload != null) {
+            chooser.takeTurn();
+        }
     }
 
     private Client(
@@ -208,9 +211,9 @@ public final class Client implements Node {
         }
     }
 
-    /** Whether it acts on a {@link ConnectionRefused}. A client that needs the leader waits for its retry in any case. */
+    /** Whether it acts on a {@link ConnectionRefused}.  */
     public boolean heedsRefusals() {
-        return waiting != null && !waiting.directed && chooser.isForNearest(waiting);
+        return waiting != null && !waiting.directed && chooser.leavesRefusingNode(waiting);
     }
 
     private void onRefused(NodeId from, ConnectionRefused refusal, Outbox out) {

@@ -7,9 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Service;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +24,8 @@ final class NodeChooser {
     private final ClientContext context;
     private final RandomStream draws;
 
-    /** This client has its own order of each shard's nodes. */
-    private final transient Map<List<NodeId>, List<NodeId>> orders = new LinkedHashMap<>();
+    /** Its {@linkplain Turns turn} among equally near nodes; negative until it is taken. */
+    private transient int turn = -1;
 
     /** What the connections of an open client know of leaders; null for other clients. */
     private final @Nullable Sessions shared;
@@ -38,6 +36,22 @@ final class NodeChooser {
         this.draws = context.random().child("policy");
         this.health = new NodeHealth(context.clock());
         this.shared = settings.insistence().open() ? newSessions() : null;
+    }
+
+    /** Takes this client's turn now, if its workload will have a choice of nodes. */
+    void takeTurn() {
+        Service service = context.services().apply(context.shards().all().get(0));
+        if (settings.policy().equals(ReadPolicies.NEAREST)
+                && service.readsAnywhere(settings.levels().reads())) {
+            turn();
+        }
+    }
+
+    private int turn() {
+        if (turn < 0) {
+            turn = context.turns().take(settings.sees(), context.reach());
+        }
+        return turn;
     }
 
     Sessions newSessions() {
@@ -148,9 +162,23 @@ final class NodeChooser {
         return leader != null ? leader : session.after(current.asked);
     }
 
+    /** A client that has lost its leader waits for its retry instead, since the others must first elect a new one. */
+    boolean leavesRefusingNode(Waiting current) {
+        if (!isForLeader(current)) {
+            return !settings.policy().equals(ReadPolicies.STICKY);
+        }
+        return context.service(current.request.command().key()).writesAnywhere()
+                || (current.answers == null
+                        && !current.retried
+                        && current.session.leader() == null);
+    }
+
     /** A refused request never ran, so even a write may go to the next node at once. A driver with a list tries it again for each request. */
     NodeId afterRefusal(Waiting current, NodeId from) {
         current.excuse(from);
+        if (!isForNearest(current) && from.equals(current.session.leader())) {
+            current.session.leaderIs(null);
+        }
         NodeId next = from.equals(current.asked) ? next(current) : current.asked;
         return current.hasAsked(next) ? current.asked : next;
     }
@@ -172,7 +200,8 @@ final class NodeChooser {
     void onServed(Waiting current, NodeId from, Response.Done done) {
         if (isForLeader(current)) {
             current.session.silentSinceNanos = SimTime.NEVER;
-        } else if (!current.tried.isEmpty() && isForNearest(current)) {
+        } else if (!current.tried.isEmpty()
+                && (isForNearest(current) || settings.insistence().repeatsReads())) {
             suspect(current, from);
         }
         if (current.answers != null) {
@@ -254,8 +283,7 @@ final class NodeChooser {
         List<NodeId> nodes = session.reachable();
         if (policy.equals(ReadPolicies.NEAREST)) {
             if (session.nearestFirst == null) {
-                session.nearestFirst = orders.computeIfAbsent(
-                        nodes, all -> context.turns().take(all, context.reach()));
+                session.nearestFirst = context.turns().order(nodes, context.reach(), turn());
             }
             nodes = session.nearestFirst;
         } else if (policy.equals(ReadPolicies.REPLICAS) && nodes.size() > 1) {
@@ -279,7 +307,7 @@ final class NodeChooser {
         return policy(current.request, current.session).equals(ReadPolicies.LEADER);
     }
 
-    boolean isForNearest(Waiting current) {
+    private boolean isForNearest(Waiting current) {
         return ReadPolicies.isLikeNearest(policy(current.request, current.session));
     }
 

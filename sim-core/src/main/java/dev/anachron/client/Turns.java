@@ -9,35 +9,43 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Lets the clients of a run begin at different ones of their equally near nodes. A client takes its turn when it first has the
- * choice, so an idle one changes nothing. Consecutive seeds go through all orders of the nodes, so that none is special.
+ * Lets the clients of a run begin at different ones of their equally near nodes. Clients with workloads take their turns in
+ * the order of the scenario, and others when they first have the choice, so neither a rate nor an idle client moves another.
+ * Consecutive seeds go through all orders of the nodes, so that none is special.
  */
 public final class Turns {
     private final long seed;
 
-    /** Maps each group of equally near nodes to the order that the next client gets. */
-    private final Map<List<NodeId>, List<NodeId>> next = new LinkedHashMap<>();
+    /** The number of clients that have taken a turn, by their nearest nodes. */
+    private final Map<List<NodeId>, Integer> taken = new LinkedHashMap<>();
 
     public Turns(long seed) {
         this.seed = seed;
     }
 
-    /** The next client's order of these nodes, which are sorted by distance. */
-    List<NodeId> take(List<NodeId> nodes, Reach reach) {
+    /** Returns the number of earlier clients that have the same nearest nodes. */
+    int take(List<NodeId> nodes, Reach reach) {
+        return taken.merge(byDistance(nodes, reach).get(0), 1, Integer::sum) - 1;
+    }
+
+    /** The order in which the client with this turn prefers these nodes. */
+    List<NodeId> order(List<NodeId> nodes, Reach reach, int turn) {
+        List<NodeId> order = new ArrayList<>();
+        for (List<NodeId> equal : byDistance(nodes, reach)) {
+            List<NodeId> own = permuted(equal);
+            int first = order.isEmpty() ? turn % own.size() : 0;
+            order.addAll(own.subList(first, own.size()));
+            order.addAll(own.subList(0, first));
+        }
+        return List.copyOf(order);
+    }
+
+    private static List<List<NodeId>> byDistance(List<NodeId> nodes, Reach reach) {
         Map<Distance, List<NodeId>> groups = new TreeMap<>(Distance.ORDER);
         nodes.forEach(
                 node -> groups.computeIfAbsent(reach.distance(node), unused -> new ArrayList<>())
                         .add(node));
-        List<NodeId> order = new ArrayList<>();
-        for (List<NodeId> equal : groups.values()) {
-            List<NodeId> own = next.computeIfAbsent(equal, this::permuted);
-            boolean nearest = order.isEmpty();
-            order.addAll(own);
-            if (nearest) {
-                own.add(own.remove(0));
-            }
-        }
-        return List.copyOf(order);
+        return List.copyOf(groups.values());
     }
 
     /** Each digit of the seed in the factorial number system rotates the nodes that are left. */

@@ -70,6 +70,13 @@ public record Run(
     }
 
     /**
+     * What a target such as {@code followers} meant when its fault struck.
+     *
+     * @param hadLeader whether any node led then
+     */
+    public record RoleTarget(String word, List<NodeId> nodes, boolean hadLeader) {}
+
+    /**
      * The report on one fault.
      *
      * @param atNanos when it struck
@@ -83,6 +90,7 @@ public record Run(
      * @param planned the number of the fault in the scenario; for a later strike of a recurring
      *     fault, that of the first one
      * @param label the fault in words: {@code messages to n3 delayed by 80 ms}
+     * @param roles its targets that depend on which node led
      */
     public record FaultReport(
             long atNanos,
@@ -95,9 +103,38 @@ public record Run(
             int number,
             int planned,
             FaultType type,
-            String label) {
+            String label,
+            List<RoleTarget> roles) {
         /** Target words that stand for several nodes. */
         private static final List<String> PLURAL = List.of("followers", "backups", Targets.CLIENTS);
+
+        /** A report on a fault that names no role. */
+        public FaultReport(
+                long atNanos,
+                long untilNanos,
+                String what,
+                List<NodeId> parties,
+                List<String> nobody,
+                SortedMap<String, Long> effects,
+                List<Gripped> links,
+                int number,
+                int planned,
+                FaultType type,
+                String label) {
+            this(
+                    atNanos,
+                    untilNanos,
+                    what,
+                    parties,
+                    nobody,
+                    effects,
+                    links,
+                    number,
+                    planned,
+                    type,
+                    label,
+                    List.of());
+        }
 
         /** A report on a fault whose label is its notation. */
         public FaultReport(

@@ -16,12 +16,22 @@ public final class Targets {
     /** In a fault with a trigger, the node that had the event, unless a party has this name. */
     public static final String IT = "it";
 
+    /** One live node that does not lead, unless a party has this name. */
+    public static final String FOLLOWER = "follower";
+
+    /** The words for all live nodes that do not lead. */
+    public static final List<String> FOLLOWERS = List.of("followers", "backups");
+
+    /** The words for nodes that each strike draws. */
+    public static final List<String> RANDOM = List.of("one", "minority", "majority");
+
     /** The word for all clients. */
     public static final String CLIENTS = "clients";
 
     /** The words that a scenario may use beside the names of parties. */
     public static final List<String> ROLES = List.of(
             "leader",
+            FOLLOWER,
             "followers",
             OTHERS,
             "all",
@@ -51,6 +61,12 @@ public final class Targets {
     public static String role(String word) {
         int colon = word.indexOf(IN);
         return colon < 0 ? word : word.substring(0, colon);
+    }
+
+    /** Whether the meaning of a word depends on which node leads. */
+    public static boolean isRole(String word) {
+        String role = role(word);
+        return LEADERS.contains(role) || FOLLOWERS.contains(role) || role.equals(FOLLOWER);
     }
 
     /** The shard that it names; empty for none. */

@@ -6,6 +6,7 @@ import dev.anachron.network.Envelope;
 import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.Administer;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -17,7 +18,8 @@ public interface World {
     /**
      * The nodes and clients that a word means at this moment. A name stands for itself.
      * {@code leader} and {@code primary} mean the live node with the highest epoch that believes it
-     * leads; {@code followers} and {@code backups} mean the other live nodes. {@code all} means
+     * leads; {@code followers} and {@code backups} mean the other live nodes, and {@code follower} one of them.
+     * {@code all} means
      * every node, and {@code clients} every client. {@code one} is a random node, {@code minority}
      * is the largest random group with fewer than half of the nodes, and {@code majority} is the
      * rest. A word may name a shard, as {@code leader:s2}, and then means only its nodes. The
@@ -33,6 +35,9 @@ public interface World {
 
     /** All nodes and clients on the network. */
     List<NodeId> parties();
+
+    /** Whether another fault of this type has struck at this instant. */
+    boolean hasJustStruck(FaultType type);
 
     /** The random stream of this strike. */
     RandomStream random();

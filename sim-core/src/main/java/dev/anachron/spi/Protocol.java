@@ -74,6 +74,11 @@ public interface Protocol extends EarlierHooks {
         return Liveness.majority(deployment);
     }
 
+    /** The longest ordinary wait for the first leader; 0 if the cluster starts with one, or if that is unknown. */
+    default long firstElectionNanos(Settings settings) {
+        return 0;
+    }
+
     /** Whether clients send it transactions, and nothing else. */
     default boolean transactions() {
         return false;

@@ -146,7 +146,8 @@ public final class Disk<T> {
             return 0;
         }
         isOff = true;
-        long safeNanos = waits() ? nowNanos : nowNanos / flushEveryNanos * flushEveryNanos;
+        // A flush that is due at this instant has not reached the disk yet.
+        long safeNanos = waits() ? nowNanos : (nowNanos - 1) / flushEveryNanos * flushEveryNanos;
         boolean halved = !tornBy.isEmpty() && underWay > 1;
         if (halved) {
             int first = facts.size() - underWay;

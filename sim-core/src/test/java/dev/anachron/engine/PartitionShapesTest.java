@@ -122,7 +122,11 @@ class PartitionShapesTest {
             @ForAll long seed, @ForAll @IntRange(min = 3, max = 9) int n) {
         SortedMap<String, NavigableSet<String>> heard =
                 hears(run(n, seed, new Shaped("majorities-ring")), n);
-        assertThat(sizes(heard)).containsOnly(n / 2 + 1);
+        assertThat(sizes(heard)).containsOnly(n > 5 ? 5 : n / 2 + 1);
+        if (n > 5) {
+            heard.forEach((node, others) ->
+                    others.forEach(other -> assertThat(heard.get(other)).contains(node)));
+        }
         assertThat(heard.values()).doesNotHaveDuplicates();
     }
 

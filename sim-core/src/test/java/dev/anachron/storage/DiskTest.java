@@ -59,7 +59,8 @@ class DiskTest {
     @Test
     void aFlushMakesItSafe() {
         write(cached, 101, "a");
-        assertThat(cached.powerCut(200)).isZero();
+
+        assertThat(cached.powerCut(201)).isZero();
         assertThat(cached.saved()).containsExactly("a");
     }
 

@@ -402,7 +402,8 @@ public final class ClientsReader {
                 timeoutNanos,
                 insistence(
                         fields,
-                        ReadPolicies.isLikeNearest(routing)
+                        (ReadPolicies.isLikeNearest(routing)
+                                        || routing.equals(ReadPolicies.ROAMING))
                                 && isLeaderless(cluster)
                                 && fields.find("retry") == null),
                 active(fields));

@@ -216,7 +216,7 @@ public final class ClusterReader {
 
     /** Reads the name of a party, which must not be a word for targets. */
     static String partyName(String text) throws Malformed {
-        if (Targets.ROLES.contains(text)) {
+        if (Targets.ROLES.contains(text) && !text.equals(Targets.FOLLOWER)) {
             throw new Malformed("'" + text + "' is a word for targets of faults; expected a name"
                     + " of its own, for example n1");
         }

@@ -5,6 +5,7 @@ import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.Filter;
+import dev.anachron.fault.Targets;
 import dev.anachron.fault.Trigger;
 import dev.anachron.fault.link.Replay;
 import dev.anachron.fault.process.Upgrade;
@@ -48,7 +49,7 @@ public final class FaultsReader {
             new Key("for", "How long it lasts. Default: to the end of the run."),
             new Key(
                     "every",
-                    "It heals and strikes again at this interval until 'for' is over, and"
+                    "It heals and strikes again without a gap, at this interval until 'for' is over, and"
                             + " resolves its targets again."),
             new Key(CaptionsReader.KEY, "A caption for readers."));
 
@@ -94,6 +95,23 @@ public final class FaultsReader {
             "at",
             "split",
             "partition");
+
+    /** Healing and striking again in one instant gives no relief from these kinds. */
+    private static final List<String> UNBROKEN = List.of(
+            "partition",
+            "loss",
+            "delay",
+            "duplicate",
+            "corrupt",
+            "reorder",
+            "bandwidth",
+            "crash",
+            "power-cut",
+            "pause",
+            "gc",
+            "slow",
+            "disk",
+            "clock");
 
     private static final String WHEN = "when";
     private static final String UNTIL = "until";
@@ -255,7 +273,31 @@ public final class FaultsReader {
                     fields.place(),
                     "messages return only when this fault ends; expected 'for' or 'until'");
         }
+        if (every != SimTime.NEVER && UNBROKEN.contains(kind.name()) && !drawsAgain(arguments)) {
+            problems.notice(
+                    fields.placeOf("every"),
+                    "'every' leaves no gap: the fault heals and at once strikes the same targets again; for gaps, "
+                            + (List.of("pause", "gc").contains(kind.name())
+                                    ? "write gc: { on: …, pause: …, every: … }"
+                                    : "write one fault with 'at' and 'for' for each time"));
+        }
         return fault == null ? null : new PlannedFault(at, length, every, fault, when, until);
+    }
+
+    /** Whether the next strike of a fault is likely to have other targets. */
+    private static boolean drawsAgain(Arguments arguments) {
+        return !List.of("", "halves").contains(arguments.shape())
+                || (arguments.settings().has("connections")
+                        && arguments.settings().flag("connections"))
+                || Stream.concat(
+                                arguments.groups().stream(),
+                                Stream.of(
+                                        arguments.filter().from(),
+                                        arguments.filter().to()))
+                        .flatMap(List::stream)
+                        .map(Targets::role)
+                        .anyMatch(role ->
+                                Targets.LEADERS.contains(role) || Targets.RANDOM.contains(role));
     }
 
     private void refuseFixedTimes(Fields fields) {
@@ -303,7 +345,7 @@ public final class FaultsReader {
                     fields.placeOf("every"),
                     "this fault never strikes a second time, since 'for' is the length of the whole series; expected "
                             + (fields.find("pause") != null || fields.find("gc") != null
-                                    ? "for repeated pauses gc: { on: leader, pause: "
+                                    ? "for repeated pauses gc: { on: leader, retarget: true, pause: "
                                             + Quantities.durationText(length) + ", every: "
                                             + Quantities.durationText(every) + " }"
                                     : "one fault with 'at' and 'for' for each time, or 'every' to be shorter than 'for' to strike anew without a gap"));

@@ -21,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code 2ms}, {@code uniform: 1ms..3ms}, {@code { lognormal: { median: 2ms, p99: 9ms } }}. */
 public final class LatencyReader {
-    private static final Key MEAN = new Key("mean", "The average duration.");
 
-    private static final List<Key> EXPONENTIAL =
-            List.of(MEAN, new Key("floor", "The least duration."));
+    private static final List<Key> EXPONENTIAL = List.of(
+            new Key("mean", "The average duration above the floor."),
+            new Key("floor", "The least duration."));
 
-    private static final List<Key> NORMAL =
-            List.of(MEAN, new Key("deviation", "The standard deviation."));
+    private static final List<Key> NORMAL = List.of(
+            new Key("mean", "The average duration."),
+            new Key("deviation", "The standard deviation."));
 
     private static final List<Key> LOGNORMAL = List.of(
             new Key("median", "Half of the durations are shorter."),

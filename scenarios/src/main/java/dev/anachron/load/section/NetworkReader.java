@@ -1,6 +1,8 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Latency;
+import dev.anachron.base.SimTime;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.load.measured.RoundTrips;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
@@ -14,9 +16,11 @@ import dev.anachron.network.Topology;
 import dev.anachron.scenario.Setup.Links;
 import dev.anachron.scenario.Setup.Quality;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -113,7 +117,32 @@ public final class NetworkReader {
         Topology topology = regions.remote(
                 fields.find("remote"),
                 new Topology(standard, single.latencies, fifo, single.standardTypes, single.types));
+        noticeUnplaced(topology);
         return new Links(topology, loss, Collections.unmodifiableMap(single.qualities));
+    }
+
+    /** A party that has no region and no link of its own is close to every region at once. */
+    private void noticeUnplaced(Topology topology) {
+        if (regions().isEmpty()
+                || (fields.find("between") == null && fields.find("remote") == null)) {
+            return;
+        }
+        Set<String> placed = new HashSet<>();
+        regions().values().forEach(placed::addAll);
+        Set<String> clients = Set.copyOf(parties.clients());
+        topology.links().keySet().stream()
+                .filter(link -> !clients.contains(link.to().name()))
+                .forEach(link -> placed.add(link.from().name()));
+        List<String> rest =
+                parties.all().stream().filter(party -> !placed.contains(party)).toList();
+        if (!rest.isEmpty()) {
+            problems.notice(
+                    fields.placeOf("regions"),
+                    FaultWords.parties(Parties.ids(rest)) + (rest.size() == 1 ? " is" : " are")
+                            + " in no region, and so "
+                            + SimTime.length(topology.standard().typicalNanos())
+                            + " from every region; list each node and client in one");
+        }
     }
 
     /** The settings of single links. */

@@ -99,15 +99,15 @@ final class TargetsReader {
                                     .collect(Collectors.joining(", ")));
             return List.of();
         }
-        if (possible.contains(text) || roles.contains(text)) {
+        boolean isName = parties.clients().contains(text) || parties.groups().containsKey(text);
+        if (possible.contains(text)
+                || (roles.contains(text) && !(isName && text.equals(Targets.FOLLOWER)))) {
             return List.of(text);
         }
         if (parties.groups().containsKey(text) && possible.containsAll(parties.members(text))) {
             return parties.members(text);
         }
-        if (parties.clients().contains(text)
-                || parties.groups().containsKey(text)
-                || text.equals(Targets.CLIENTS)) {
+        if (isName || text.equals(Targets.CLIENTS)) {
             String what = parties.clients().contains(text) ? "is a client" : "are not nodes";
             problems.add(
                     word.place(),

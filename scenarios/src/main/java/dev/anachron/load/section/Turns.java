@@ -86,7 +86,7 @@ record Turns(Setup setup, PlannedFault planned, Place place, Problems problems) 
             int minority = (among.size() - 1) / 2;
             List<String> meant = switch (Targets.role(word)) {
                 case "all", Targets.OTHERS -> among;
-                case "leader", "primary", "one" -> unknown(1);
+                case "leader", "primary", "one", Targets.FOLLOWER -> unknown(1);
                 case "followers", "backups" -> unknown(among.size() - 1);
                 case "minority" -> unknown(minority);
                 case "majority" -> unknown(among.size() - minority);

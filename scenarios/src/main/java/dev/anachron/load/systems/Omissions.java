@@ -2,6 +2,8 @@ package dev.anachron.load.systems;
 
 import dev.anachron.base.Command;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.fault.link.LinkFault;
+import dev.anachron.fault.link.Loss;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
@@ -9,6 +11,7 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.Quality;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Spelling;
 
@@ -29,6 +32,10 @@ public final class Omissions {
             Command.CompareAndSet.class, "cas",
             Command.PutIfAbsent.class, "put-if-absent",
             Command.Transaction.class, "transaction");
+
+    /** Every system with a profile uses TCP. */
+    private static final String NO_TCP =
+            "'loss' is not packet loss: here a lost message is gone, while the real system's TCP would send it again.";
 
     private Omissions() {}
 
@@ -61,14 +68,30 @@ public final class Omissions {
                         Stream.of(setup.measuring().about()),
                         expectations.stream().map(Expectation::subject))
                 .forEach(name -> used.add(List.of("measures", SelectedMeasure.wholeOf(name))));
-        return Stream.of("departures", "left-out")
+        Stream<String> ofProfile = Stream.of("departures", "left-out")
                 .flatMap(part -> Fields.items(profile.tree().value(part)).stream())
                 .map(line -> Tree.mappingOf(line, line.place()))
                 .filter(line -> line.find("when") == null
                         || departures.contains(Tree.textOf(line.value(SystemProfile.IS))))
                 .filter(line -> fits(Tree.entriesOf(line.value("matters-for")), used))
-                .map(line -> Tree.textOf(line.value(SystemProfile.IS)).replace('`', '\''))
+                .map(line -> Tree.textOf(line.value(SystemProfile.IS)).replace('`', '\''));
+        return Stream.concat(
+                        ofProfile, losesSomeMessages(setup) ? Stream.of(NO_TCP) : Stream.empty())
                 .toList();
+    }
+
+    /** If a link loses everything, TCP does not help either. */
+    private static boolean losesSomeMessages(Setup setup) {
+        return Stream.of(
+                        Stream.of(setup.network().loss()),
+                        setup.network().single().values().stream().map(Quality::loss),
+                        setup.faults().stream()
+                                .map(one -> one.fault() instanceof LinkFault link
+                                                && link.trouble() instanceof Loss loss
+                                        ? loss.share()
+                                        : 0.0))
+                .flatMap(shares -> shares)
+                .anyMatch(share -> share > 0 && share < 1);
     }
 
     private static boolean reads(Setup setup) {

@@ -275,7 +275,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 || asked.stream()
                         .map(Measure::name)
                         .anyMatch(LoadNotices.OF_AVAILABILITY::contains);
-        List<Caveat> caveats = new ArrayList<>(Caveat.of(judged));
+        List<Caveat> caveats = new ArrayList<>(
+                Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList());
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(
                     one -> results.put(one.name(), one.measurement(judged.dossier())));

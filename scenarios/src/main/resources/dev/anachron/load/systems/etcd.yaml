@@ -9,6 +9,7 @@ settings:
   election-timeout: { is: 1000ms..2000ms, source: "Configuration options: --election-timeout '1000'; the library draws from one to two of it" }
   pre-vote: { is: true, source: "Configuration options: --pre-vote 'true'" }
   check-quorum: { is: true, source: "the server's Raft configuration sets CheckQuorum" }
+  check-quorum-every: { is: shortest, source: "etcd-io/raft, raft.go, tickHeartbeat: MsgCheckQuorum follows electionTimeout, not the randomized one" }
   tell-commit: { is: true, source: "etcd-io/raft, raft.go, stepLeader: bcastAppend follows maybeCommit" }
   group-commit: { is: true, source: "Documentation, Performance: etcd batches multiple requests together and submits them to Raft (https://etcd.io/docs/v3.6/op-guide/performance/)" }
   parallel-flush: { is: true, source: "etcdserver/raft.go: the leader can write to its disk in parallel with replicating to the followers. Serializable reads do not go through Raft" }

@@ -54,7 +54,7 @@ final class ClientOutages {
         for (int i = requests.size() - 1; i >= 0; i--) {
             Operation one = requests.get(i);
             if (!isMissed(one)) {
-                answerNanos = timeOf(i).toNanos();
+                answerNanos = Math.min(answerNanos, one.returnedNanos());
             } else if (one.ok() || answerNanos != SimTime.NEVER) {
                 answerNanos = one.ok() ? Math.min(answerNanos, one.returnedNanos()) : answerNanos;
                 outages.add(new Interval(one.invokedNanos(), answerNanos));
@@ -67,16 +67,23 @@ final class ClientOutages {
         }
     }
 
-    /** An outage ends where the script stops looking, since a long pause shows nothing (Hauer et al., Meaningful Availability, NSDI 2020). */
+    /**
+     * An outage lasts from one missed step to the next. After the last of them it ends where the script stops looking, since a
+     * long pause shows nothing (Hauer et al., Meaningful Availability, NSDI 2020).
+     */
     private void findInScript() {
         long untilNanos = part.endNanos();
+        boolean nextIsMissed = false;
         for (int i = requests.size() - 1; i >= 0; i--) {
             Operation one = requests.get(i);
             long seenNanos = stepTime(i).toNanos();
-            untilNanos = one.ok()
-                    ? one.returnedNanos()
-                    : seenNanos < callNanos(i + 1) ? seenNanos : untilNanos;
-            if (isMissed(one)) {
+            if (one.ok()) {
+                untilNanos = one.returnedNanos();
+            } else if (!nextIsMissed && seenNanos < callNanos(i + 1)) {
+                untilNanos = seenNanos;
+            }
+            nextIsMissed = isMissed(one);
+            if (nextIsMissed) {
                 outages.add(new Interval(one.invokedNanos(), untilNanos));
             }
         }

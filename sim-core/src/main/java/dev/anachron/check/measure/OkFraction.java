@@ -7,7 +7,6 @@ import dev.anachron.check.Violation;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
 
-import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -41,9 +40,9 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
 
     @Override
     public double measure(Dossier run) {
-        return counted(run).stream()
-                .filter(one -> !RequestAccount.isPending(one, run)
-                        && run.load().measures(one.client(), Math.max(0, one.invokedNanos())))
+        return RequestAccount.of(run).stream()
+                .flatMap(RequestAccount::requests)
+                .filter(OkFraction::counts)
                 .collect(Collectors.groupingBy(
                         one -> ofWorstKind ? one.command().function() : "",
                         TreeMap::new,
@@ -55,10 +54,8 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
     }
 
     /** For Maelstrom, the commit after a poll is a part of that operation. */
-    static List<Operation> counted(Dossier run) {
-        return run.history().operations().stream()
-                .filter(one -> !(one.command() instanceof LogRequest.CommitOffsets))
-                .toList();
+    static boolean counts(Operation operation) {
+        return !(operation.command() instanceof LogRequest.CommitOffsets);
     }
 
     @Override

@@ -21,7 +21,8 @@ public final class ServerMessages extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        List<Operation> operations = OkFraction.counted(run);
+        List<Operation> operations =
+                run.history().operations().stream().filter(OkFraction::counts).toList();
         if (operations.isEmpty()) {
             return Double.NaN;
         }

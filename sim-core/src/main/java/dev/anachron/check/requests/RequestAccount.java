@@ -243,6 +243,11 @@ public record RequestAccount(
         return sent.count() > refused.size();
     }
 
+    /** All requests that were sent, except pending ones. */
+    public Stream<Operation> requests() {
+        return Stream.of(answered, timedOut, abandoned, refused).flatMap(List::stream);
+    }
+
     /** Lists the requests that got not even a refusal. */
     public List<Operation> unanswered() {
         return Stream.concat(timedOut.stream(), abandoned.stream()).toList();

@@ -122,6 +122,10 @@ public final class FaultSchedule {
         return faults.get(index);
     }
 
+    boolean anyFault(Predicate<FaultWorld> test) {
+        return faults.stream().anyMatch(test);
+    }
+
     /** The world of a fault's next strike. */
     FaultWorld again(FaultWorld before, int strikes) {
         FaultWorld next = before.again(faults.size(), strikes);

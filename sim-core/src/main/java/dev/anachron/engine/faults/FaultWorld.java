@@ -46,6 +46,9 @@ public final class FaultWorld implements World {
     /** Target words that matched no node when the fault struck. */
     private final Set<String> nobody = new LinkedHashSet<>();
 
+    /** The words for roles that it resolved when it struck. */
+    private final Set<Run.RoleTarget> roles = new LinkedHashSet<>();
+
     private @Nullable Strike struck;
     /** The number of its actions that are still planned. */
     private int ahead;
@@ -171,7 +174,8 @@ public final class FaultWorld implements World {
                 index,
                 first.index,
                 type,
-                past.telling().label());
+                past.telling().label(),
+                List.copyOf(roles));
     }
 
     // World
@@ -179,8 +183,11 @@ public final class FaultWorld implements World {
     @Override
     public List<NodeId> resolve(String target) {
         List<NodeId> meant = targets.resolve(target);
-        if (meant.isEmpty() && struck == null) {
-            nobody.add(target);
+        if (struck == null) {
+            targets.role(target).ifPresent(roles::add);
+            if (meant.isEmpty()) {
+                nobody.add(target);
+            }
         }
         return meant;
     }
@@ -198,6 +205,12 @@ public final class FaultWorld implements World {
     @Override
     public List<NodeId> parties() {
         return processes.parties();
+    }
+
+    @Override
+    public boolean hasJustStruck(FaultType other) {
+        return schedule.anyFault(
+                one -> one.struck() && one.type == other && one.struckAtNanos == loop.nowNanos());
     }
 
     @Override

@@ -4,12 +4,14 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.engine.Run;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.process.SimProcess;
 import dev.anachron.fault.Targets;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.NodeState;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +43,33 @@ final class TargetWords {
     }
 
     List<NodeId> resolve(String word) {
-        if (it != null && word.equals(Targets.IT) && !processes.has(new NodeId(word))) {
-            return List.of(it);
+        if (isName(word)) {
+            return List.of(new NodeId(word));
         }
-        String role = Targets.role(word);
-        return role.equals(word)
-                ? resolve(word, new Shard("", cluster.nodes()))
-                : resolve(role, cluster.shards().named(Targets.shard(word)));
+        return it != null && word.equals(Targets.IT)
+                ? List.of(it)
+                : resolve(Targets.role(word), among(word));
+    }
+
+    /** What a word for a role means at this moment; empty for other words. */
+    Optional<Run.RoleTarget> role(String word) {
+        return !Targets.isRole(word) || isName(word)
+                ? Optional.empty()
+                : Optional.of(new Run.RoleTarget(
+                        word, resolve(word), !leader(among(word).nodes()).isEmpty()));
+    }
+
+    /** Scenarios may give these two words to their parties. */
+    private boolean isName(String word) {
+        return (word.equals(Targets.IT) || word.equals(Targets.FOLLOWER))
+                && processes.has(new NodeId(word));
+    }
+
+    private Shard among(String word) {
+        String shard = Targets.shard(word);
+        return shard.isEmpty()
+                ? new Shard("", cluster.nodes())
+                : cluster.shards().named(shard);
     }
 
     /** The word for a role in the shard of a node; without the shard if there is only one. */
@@ -63,6 +85,7 @@ final class TargetWords {
         return switch (role) {
             case "leader", "primary" -> leader(nodes);
             case "followers", "backups" -> followers(nodes);
+            case Targets.FOLLOWER -> follower(nodes);
             case "all" -> nodes;
             case "clients" ->
                 processes.parties().stream().filter(p -> !nodes.contains(p)).toList();
@@ -99,6 +122,17 @@ final class TargetWords {
         return nodes.stream()
                 .filter(node -> processes.get(node).life.isUp()
                         && !processes.get(node).handlers.state().leads())
+                .toList();
+    }
+
+    /** The first follower, so that faults of one moment mean the same. While none leads, it spares the node that stores start with. */
+    private List<NodeId> follower(List<NodeId> nodes) {
+        List<NodeId> all = followers(nodes).stream()
+                .filter(node -> !cluster.shards().routers().contains(node))
+                .toList();
+        return all.stream()
+                .skip(all.size() > 1 && leader(nodes).isEmpty() ? 1 : 0)
+                .limit(1)
                 .toList();
     }
 }

@@ -25,7 +25,8 @@ final class FirstElection {
     private final Set<String> leaderless = new LinkedHashSet<>();
     private final Set<Integer> waiting = new LinkedHashSet<>();
     private final Set<NodeId> unserved = new LinkedHashSet<>();
-    private long latestNanos;
+    private final long latestNanos;
+    private long lastCallNanos = SimTime.NEVER;
     private int candidaciesLeft;
     private boolean asked;
     private boolean redirected;
@@ -37,16 +38,19 @@ final class FirstElection {
         shards.all().forEach(shard -> leaderless.add(shard.name()));
         this.candidaciesLeft = CANDIDACIES_PER_NODE * setup.cluster().nodes().size();
         this.latestNanos = setup.faults().stream()
-                .filter(FirstElection::disturbs)
-                .mapToLong(PlannedFault::atNanos)
+                .filter(one ->
+                        one.fault().type() != FaultType.TIMEOUT) // it only chooses the leader
+                .mapToLong(one -> disturbsFromNanos(one, setup.cluster()))
                 .reduce(loaded.toNanos() - loaded.nanos() / 4, Math::min);
     }
 
-    /** An early time-out only chooses the leader, and a fault that lasts the whole run shows in the rest of it. */
-    private static boolean disturbs(PlannedFault one) {
+    /** A fault that lasts the whole run shows in the rest of it, unless it causes a failover or prolongs the election. */
+    private static long disturbsFromNanos(PlannedFault one, Setup.Cluster cluster) {
         boolean permanent =
                 one.atNanos() == 0 && one.forNanos() == SimTime.NEVER && !one.isTriggered();
-        return !permanent && one.fault().type() != FaultType.TIMEOUT;
+        return permanent
+                ? cluster.protocol().firstElectionNanos(cluster.settings())
+                : one.atNanos();
     }
 
     /** The outage of a client that gave up waiting lasts until its next request is answered. */
@@ -57,7 +61,8 @@ final class FirstElection {
     }
 
     void invoked(int operation, NodeId client, long atNanos) {
-        if ((unserved.remove(client) || !leaderless.isEmpty()) && atNanos < latestNanos) {
+        if ((unserved.remove(client) || !leaderless.isEmpty())
+                && atNanos < Math.min(latestNanos, lastCallNanos)) {
             asked = true;
             waiting.add(operation);
         }
@@ -84,8 +89,8 @@ final class FirstElection {
                 Objects.requireNonNullElse(shards.home(node), shards.all().get(0))
                         .name());
         if (first && leaderless.isEmpty()) {
-            // A request that takes longer still was not waiting for the election.
-            latestNanos = Math.min(latestNanos, atNanos + SimTime.SECOND);
+            // A client that is still unserved after that was not waiting for the election.
+            lastCallNanos = atNanos + SimTime.SECOND;
         }
         return first && isOver(atNanos);
     }

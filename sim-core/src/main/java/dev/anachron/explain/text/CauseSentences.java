@@ -156,7 +156,8 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     private static String outnumbered(Copy.Outnumbered lost) {
         String clock = Stream.of(lost.winner(), lost.loser())
-                .filter(one -> one.byClock()
+                .filter(one -> one.isTime()
+                        && one.errorNanos() != 0
                         && lost.winner().errorNanos() > lost.loser().errorNanos())
                 .max(Comparator.comparingLong(one -> Math.abs(one.errorNanos())))
                 .map(one -> " The clock of " + one.node() + " was " + one.error() + ".")

@@ -29,7 +29,8 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
     private static final List<String> SHARES = List.of("equivocate", "forge", "replay");
     private static final List<String> LIES = List.of("equivocate", "forge");
     /** The words that mean a single node. */
-    private static final List<String> SINGLE = List.of("leader", "primary", "one");
+    private static final List<String> SINGLE =
+            List.of("leader", "primary", "one", Targets.FOLLOWER);
 
     public static final FaultKind KIND = new FaultKind(
             "byzantine",

@@ -53,13 +53,15 @@ enum Shape {
 
     /**
      * Every node reaches a majority, and no two the same one: the majority around it on a random
-     * ring. With three nodes, each reaches itself and its predecessor.
+     * ring. With three nodes, each reaches itself and its predecessor. Above five nodes, links work in both directions, as
+     * in {@code majorities-ring-stochastic}, which takes as many neighbours on each side.
      */
     MAJORITIES_RING(3) {
         @Override
         Parts parts(List<NodeId> nodes, RandomStream random) {
             List<NodeId> ring = random.shuffled(nodes);
-            int majority = ring.size() / 2 + 1;
+            int least = ring.size() / 2 + 1;
+            int majority = ring.size() > 5 && least % 2 == 0 ? least + 1 : least;
             List<Topology.Link> cut = new ArrayList<>();
             for (int first = 0; first < ring.size(); first++) {
                 NodeId hears = ring.get((first + majority / 2) % ring.size());

@@ -1,6 +1,7 @@
 package dev.anachron.fault.process;
 
 import dev.anachron.base.Distribution;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
@@ -14,21 +15,27 @@ import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Random garbage collections. Each process has a random stream of its own.
  *
  * @param every the time from the end of one to the next, at least a millisecond
  * @param pause the duration of each
+ * @param retargets whether each pause resolves the targets again
  */
-public record Gc(List<String> targets, Latency every, Latency pause, boolean timersFirst)
+public record Gc(
+        List<String> targets, Latency every, Latency pause, boolean timersFirst, boolean retargets)
         implements Fault {
     private static final long SHORTEST_GAP_NANOS = SimTime.MILLI;
 
     public static final FaultKind KIND = new FaultKind(
             "gc",
-            "Freezes nodes again and again, as garbage collections do. Clients take only 'pause'.",
+            "Freezes nodes again and again, each at its own times, as garbage collections do. Clients take only 'pause'.",
             FaultKind.Shape.ON_TARGETS,
             List.of(
                     Setting.latency(
@@ -36,13 +43,18 @@ public record Gc(List<String> targets, Latency every, Latency pause, boolean tim
                             "1s",
                             "How long from the end of a pause to the next; 1ms where less is drawn."),
                     Setting.latency("pause", "20ms", "How long a pause is."),
+                    Setting.flag(
+                            "retarget",
+                            "false",
+                            "Whether each pause resolves the targets again, so that `on: leader` strikes whichever node then leads."),
                     Pause.TIMERS_FIRST),
             true,
             arguments -> new Gc(
                     arguments.groups().get(0),
                     arguments.settings().latency("every"),
                     arguments.settings().latency("pause"),
-                    arguments.settings().flag(Pause.TIMERS_FIRST.name())));
+                    arguments.settings().flag(Pause.TIMERS_FIRST.name()),
+                    arguments.settings().flag("retarget")));
 
     public Gc {
         if (every.nanos() instanceof Distribution.Constant always
@@ -50,6 +62,11 @@ public record Gc(List<String> targets, Latency every, Latency pause, boolean tim
             throw new IllegalArgumentException(
                     "a process cannot pause so often; expected 'every' of 1ms or more");
         }
+    }
+
+    /** Pauses that stay with the nodes which the targets mean at first. */
+    public Gc(List<String> targets, Latency every, Latency pause, boolean timersFirst) {
+        this(targets, every, pause, timersFirst, false);
     }
 
     @Override
@@ -64,23 +81,65 @@ public record Gc(List<String> targets, Latency every, Latency pause, boolean tim
 
     @Override
     public Strike inject(World world) {
-        List<NodeId> nodes = Targets.resolve(world, targets);
-        nodes.forEach(node -> collect(world, node, world.random().child(node.name())));
-        String what = "gc on " + Targets.text(nodes) + " (pause " + pause.text() + "; every "
-                + every.text() + (timersFirst ? "; timers first" : "") + ")";
+        List<NodeId> nodes = retargets ? world.nodes() : Targets.resolve(world, targets);
+        Pauses pauses = new Pauses(this, world, new LinkedHashSet<>());
+        boolean besideAnother = world.hasJustStruck(type());
+        if (retargets) {
+            // The targets may match more nodes later, so each possible match has its series.
+            for (int i = 0; i < nodes.size(); i++) {
+                int place = i;
+                pauses.begin(
+                        () -> Targets.resolve(world, targets).stream()
+                                .skip(place)
+                                .findFirst(),
+                        world.random().child("target " + place),
+                        besideAnother || place > 0);
+            }
+        } else {
+            nodes.forEach(node -> pauses.begin(
+                    () -> Optional.of(node),
+                    world.random().child(node.name()),
+                    besideAnother || !node.equals(nodes.get(0))));
+        }
+        String what = "gc on " + (retargets ? String.join(" ", targets) : Targets.text(nodes))
+                + " (pause " + pause.text() + "; every " + every.text()
+                + (timersFirst ? "; timers first" : "") + ")";
+        String whose = retargets
+                ? Enumerations.all(targets.stream()
+                        .map(word -> Targets.isRole(word) ? "the current " + word : word)
+                        .toList())
+                : FaultWords.parties(nodes);
         return new Strike(what, nodes, () -> nodes.forEach(node -> world.resume(node, timersFirst)))
-                .labelled("repeated pauses of " + FaultWords.parties(nodes) + ", each for "
-                        + FaultWords.time(pause))
+                .labelled("repeated pauses of " + whose + ", each for " + FaultWords.time(pause))
                 .toldByProcesses();
     }
 
-    private void collect(World world, NodeId node, RandomStream own) {
-        world.after(Math.max(SHORTEST_GAP_NANOS, every.sampleNanos(own)), () -> {
-            world.pause(node);
-            world.after(pause.sampleNanos(own), () -> {
-                world.resume(node, timersFirst);
-                collect(world, node, own);
+    /** The series of pauses of one strike. */
+    private record Pauses(Gc gc, World world, Set<NodeId> paused) {
+        /** Separate processes are not synchronised, so each further series begins at a random point of its cycle. */
+        void begin(Supplier<Optional<NodeId>> target, RandomStream own, boolean randomPhase) {
+            long gapNanos = gapNanos(own);
+            after(
+                    randomPhase
+                            ? 1 + own.nextLong(SimTime.plus(gapNanos, gc.pause.sampleNanos(own)))
+                            : gapNanos,
+                    target,
+                    own);
+        }
+
+        private void after(long gapNanos, Supplier<Optional<NodeId>> target, RandomStream own) {
+            world.after(gapNanos, () -> {
+                Optional<NodeId> node = target.get().filter(paused::add);
+                node.ifPresent(world::pause);
+                world.after(gc.pause.sampleNanos(own), () -> {
+                    node.filter(paused::remove).ifPresent(one -> world.resume(one, gc.timersFirst));
+                    after(gapNanos(own), target, own);
+                });
             });
-        });
+        }
+
+        private long gapNanos(RandomStream own) {
+            return Math.max(SHORTEST_GAP_NANOS, gc.every.sampleNanos(own));
+        }
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 public record Timeout(List<String> targets, String timer) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "timeout",
-            "Lets a timer that is set fire at once, the one that is due first; with Raft that begins an"
+            "Lets a timer that is set fire at once, the one that is due first; at a follower of Raft that begins an"
                     + " election.",
             FaultKind.Shape.PARTIES,
             List.of(Setting.word(

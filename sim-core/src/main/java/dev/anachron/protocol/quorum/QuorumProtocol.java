@@ -66,7 +66,7 @@ public final class QuorumProtocol implements Protocol {
                     "clock",
                     Spelling.all(Rules.Order.values()),
                     "Where a version gets its number from: the coordinator's wall clock (the last"
-                            + " write wins); one more than a read quorum has (ABD, several writers);"
+                            + " write wins, and one coordinator's timestamps never go back); one more than a read quorum has (ABD, several writers);"
                             + " or the coordinator's own count (ABD, a single writer)."),
             Setting.flag(
                     "commit-wait",

@@ -214,7 +214,7 @@ final class Elections {
             return;
         }
         leader.ticks++;
-        if (leader.ticks * checkEveryNanos() < server.settings.maxElectionNanos()) {
+        if (leader.ticks * checkEveryNanos() < server.settings.checkQuorumNanos()) {
             setCheckTimer(check, out);
             return;
         }

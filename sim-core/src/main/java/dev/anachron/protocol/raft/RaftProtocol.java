@@ -1,5 +1,6 @@
 package dev.anachron.protocol.raft;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
@@ -54,7 +55,13 @@ public final class RaftProtocol implements Protocol {
                             "step-down-after",
                             "",
                             "How long after the last answers of a majority a leader steps down, as with the leader"
-                                    + " lease of hashicorp/raft. Without it, a leader checks once in each longest election timeout.")
+                                    + " lease of hashicorp/raft. Without it, a leader checks at regular intervals.")
+                    .needing(Requirement.flag("check-quorum")),
+            Setting.choice(
+                            "check-quorum-every",
+                            "longest",
+                            List.of("longest", "shortest"),
+                            "Which election timeout passes between those checks; etcd takes the shortest.")
                     .needing(Requirement.flag("check-quorum")),
             Setting.flag(
                             "tell-commit",
@@ -352,5 +359,14 @@ public final class RaftProtocol implements Protocol {
     @Override
     public Node create(NodeContext context) {
         return new RaftNode(context);
+    }
+
+    /** The first time-out fires within the longest one, and the votes take less than the shortest (section 5.6). */
+    @Override
+    public long firstElectionNanos(Settings settings) {
+        RaftSettings raft = RaftSettings.of(settings);
+        return raft.preferredStarts()
+                ? 0
+                : SimTime.plus(raft.maxElectionNanos(), raft.minElectionNanos());
     }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param preVote whether a server asks for pre-votes before it begins a term
  * @param checkQuorum whether a leader that hears no majority steps down
  * @param stepDownNanos the time without a majority after which it does; 0 for a periodic check
+ * @param checkQuorumNanos the period of that check
  * @param tellCommit whether a leader tells its followers of a commit at once
  * @param lateCommits the share of commits for which it does not
  * @param snapshotEvery the number of entries between two snapshots; 0 for no snapshots
@@ -54,6 +55,7 @@ record RaftSettings(
         boolean preVote,
         boolean checkQuorum,
         long stepDownNanos,
+        long checkQuorumNanos,
         boolean tellCommit,
         double lateCommits,
         long snapshotEvery,
@@ -94,6 +96,10 @@ record RaftSettings(
                 settings.flag("pre-vote"),
                 settings.flag("check-quorum"),
                 settings.duration("step-down-after", 0),
+                settings.has("check-quorum-every")
+                                && settings.choice("check-quorum-every").equals("shortest")
+                        ? election.lowNanos()
+                        : election.highNanos(),
                 settings.has("tell-commit") && settings.flag("tell-commit"),
                 settings.has("late-commits") ? settings.share("late-commits") : 0,
                 settings.number("snapshot-every"),

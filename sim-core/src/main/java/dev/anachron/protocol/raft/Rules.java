@@ -273,6 +273,6 @@ record Rules(Set<Bug> bugs) {
     long checkQuorumEveryNanos(RaftSettings settings) {
         return has(Bug.CHECK_QUORUM_BY_TICKS)
                 ? settings.heartbeatNanos()
-                : settings.maxElectionNanos();
+                : settings.checkQuorumNanos();
     }
 }

@@ -1,0 +1,133 @@
+package dev.anachron.report;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.engine.Run.RoleTarget;
+import dev.anachron.fault.Targets;
+import dev.anachron.fault.process.Gc;
+import dev.anachron.scenario.Setup;
+import dev.anachron.trace.FaultType;
+
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Finds the faults whose target, such as {@code leader}, meant other nodes than a reader would expect. */
+record SurprisingTargets(Judged judged) {
+    /** These faults take a node out of service, so a reader expects another one to take over. */
+    private static final Set<FaultType> DEPOSING = EnumSet.of(
+            FaultType.PARTITION,
+            FaultType.CRASH,
+            FaultType.POWER_CUT,
+            FaultType.PAUSE,
+            FaultType.ROLLING_RESTART,
+            FaultType.UPGRADE,
+            FaultType.FAILOVERS,
+            FaultType.BYZANTINE);
+
+    /** Random faults often strike during an election, which is no mistake of the scenario. */
+    static Stream<Caveat> of(Judged judged) {
+        if (judged.dossier().clientsOnly() || !judged.variant().drawn().isNothing()) {
+            return Stream.empty();
+        }
+        SurprisingTargets run = new SurprisingTargets(judged);
+        return Stream.of(
+                        run.first(SurprisingTargets::withoutLeader),
+                        run.first(run::changedRole),
+                        run.neverLed())
+                .flatMap(Optional::stream);
+    }
+
+    private Optional<Caveat> first(BiFunction<FaultReport, RoleTarget, Optional<Caveat>> test) {
+        return judged.run().faults().stream()
+                .flatMap(fault -> fault.roles().stream()
+                        .flatMap(target -> test.apply(fault, target).stream()))
+                .findFirst();
+    }
+
+    private static Optional<Caveat> withoutLeader(FaultReport fault, RoleTarget target) {
+        if (target.hadLeader() || Targets.role(target.word()).equals(Targets.FOLLOWER)) {
+            return Optional.empty();
+        }
+        String result = ", so '" + target.word() + "' in the " + fault.type().noun() + " matched "
+                + (target.nodes().isEmpty() ? "none." : "every live node.");
+        return Optional.of(new Caveat(
+                "No node led at " + SimTime.moment(fault.atNanos()) + result,
+                "No node led at the time" + result,
+                false));
+    }
+
+    private Optional<Caveat> changedRole(FaultReport fault, RoleTarget target) {
+        boolean ofLeader = Targets.LEADERS.contains(Targets.role(target.word()));
+        boolean matchedAll = !target.hadLeader() && target.nodes().size() > 1;
+        if (DEPOSING.contains(fault.type())
+                || target.nodes().isEmpty()
+                || matchedAll
+                || strikesAgain(fault)) {
+            return Optional.empty();
+        }
+        NodeId struck = target.nodes().get(0);
+        Shards shards = judged.variant().setup().cluster().shards();
+        String stayed = "The " + fault.type().noun() + " stayed with ";
+        String advice = fault.type() == FaultType.GARBAGE_COLLECTION
+                ? "; 'retarget: true' lets it follow the role."
+                : ".";
+        return judged.dossier().timeline().leaderships().stream()
+                .filter(next ->
+                        next.fromNanos() > fault.atNanos() && next.fromNanos() < fault.untilNanos())
+                .filter(next -> ofLeader
+                        ? !next.node().equals(struck)
+                                && Objects.equals(shards.home(next.node()), shards.home(struck))
+                        : target.nodes().contains(next.node()))
+                .findFirst()
+                .filter(next -> !isPartOfDeposal(fault, next.fromNanos()))
+                .map(next -> ofLeader
+                        ? new Caveat(
+                                stayed + struck + " after " + next.node()
+                                        + " replaced it as leader at "
+                                        + SimTime.moment(next.fromNanos()) + advice,
+                                stayed + "a node that no longer led" + advice,
+                                false)
+                        : new Caveat(
+                                stayed + next.node() + " after it became leader at "
+                                        + SimTime.moment(next.fromNanos()) + advice,
+                                stayed + "a follower that became leader" + advice,
+                                false));
+    }
+
+    private boolean strikesAgain(FaultReport fault) {
+        return judged.variant().setup().faults().get(fault.planned()).everyNanos() != SimTime.NEVER;
+    }
+
+    /** A leader's wrong clock is meant to matter after another fault has deposed it, as with leases. */
+    private boolean isPartOfDeposal(FaultReport fault, long atNanos) {
+        return fault.type() == FaultType.CLOCK
+                && judged.run().faults().stream()
+                        .anyMatch(other -> DEPOSING.contains(other.type())
+                                && other.atNanos() <= atNanos
+                                && atNanos < other.untilNanos());
+    }
+
+    /** Pauses that follow the leader resolve no target when their fault strikes. */
+    private Optional<Caveat> neverLed() {
+        Setup setup = judged.variant().setup();
+        return setup.faults().stream()
+                .filter(planned -> planned.fault() instanceof Gc gc
+                        && gc.retargets()
+                        && gc.targets().stream()
+                                .map(Targets::role)
+                                .anyMatch(Targets.LEADERS::contains)
+                        && setup.cluster()
+                                .service(setup.cluster().shards().all().get(0))
+                                .leaderless())
+                .findFirst()
+                .map(planned -> new Caveat(
+                        "This store has no leader, so 'leader' in the garbage collection matched none.",
+                        false));
+    }
+}

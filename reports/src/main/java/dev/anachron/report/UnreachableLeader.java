@@ -1,0 +1,74 @@
+package dev.anachron.report;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ReadPolicies;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Service;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.RoleSpan;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a client whose requests failed because it may not ask the leader of their time. */
+record UnreachableLeader(Judged judged, Service service) {
+    Optional<Caveat> caveat() {
+        Setup setup = judged.variant().setup();
+        return service.writesAnywhere() || !setup.cluster().shards().routers().isEmpty()
+                ? Optional.empty()
+                : setup.clients().stream()
+                        .flatMap(client -> of(client.settings()).stream())
+                        .findFirst();
+    }
+
+    private Optional<Caveat> of(ClientSettings client) {
+        boolean strong = !service.readsAnywhere(client.levels().reads());
+        boolean sticky = strong
+                && client.policy().equals(ReadPolicies.STICKY)
+                && client.sees().size() > 1;
+        List<NodeId> allowed = sticky ? client.sees().subList(0, 1) : client.sees();
+        if (allowed.size() == judged.variant().setup().cluster().nodes().size()) {
+            return Optional.empty();
+        }
+        String barred = "The client " + client.id() + " may not ask the leader";
+        String reason = ": its '" + (sticky ? "routing" : "sees") + "' allows only "
+                + NodeId.list(allowed) + ".";
+        return judged.dossier().byClient().getOrDefault(client.id(), List.of()).stream()
+                .filter(one -> one.isRead() ? strong : !sticky)
+                .filter(one -> !one.ok() && one.returnedNanos() != SimTime.NEVER && !isCutOff(one))
+                .flatMap(one -> leaderAtEnd(one).stream())
+                .filter(leader -> !allowed.contains(leader))
+                .reduce((earlier, later) -> later)
+                .map(leader -> new Caveat(barred + " " + leader + reason, barred + reason, false));
+    }
+
+    /** A request that was not even refused may have failed by the partition of its client alone. */
+    private boolean isCutOff(Operation request) {
+        return request.outcome() != Outcome.FAIL
+                && judged.run().faults().stream()
+                        .anyMatch(fault -> fault.type() == FaultType.PARTITION
+                                && fault.overlaps(request)
+                                && fault.parties().contains(request.client().owner()));
+    }
+
+    private Optional<NodeId> leaderAtEnd(Operation request) {
+        List<NodeId> shard = judged.variant()
+                .setup()
+                .cluster()
+                .shards()
+                .of(request.command().key())
+                .nodes();
+        return shard.stream()
+                .flatMap(node -> Stream.ofNullable(
+                        judged.dossier().timeline().role(node, request.returnedNanos())))
+                .filter(RoleSpan::leads)
+                .max(Comparator.comparingLong(RoleSpan::epoch))
+                .map(RoleSpan::node);
+    }
+}
