@@ -6,11 +6,15 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.text.Narrator;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.RerunSentences;
+import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 import dev.anachron.report.TwoHolders;
@@ -18,6 +22,7 @@ import dev.anachron.report.VariantSummary;
 import dev.anachron.scenario.Told;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -54,9 +59,13 @@ final class GeneratedAnswer {
                 report.variants().size() > 1 ? "in ‘" + shown.name() + "’" + changed + ", " : "";
         String result = Texts.sentence(where + ResultSentences.clause(main, shown.subject()));
         String rest = Stream.concat(
-                        ResultSentences.otherHarm(main, shown)
-                                .map(harm -> ResultSentences.clause(main, harm.subject()))
-                                .stream(),
+                        Stream.concat(
+                                        ResultSentences.otherHarm(main, shown)
+                                                .map(Harm::subject)
+                                                .stream(),
+                                        sessionAnomalies())
+                                .distinct()
+                                .map(harm -> ResultSentences.clause(main, harm)),
                         ResultSentences.reservation(main, shown).stream())
                 .reduce((harm, more) -> harm + ", and " + more)
                 .map(clause -> (shown.wrong() ? " Also, " : " But ") + clause + ".")
@@ -70,6 +79,14 @@ final class GeneratedAnswer {
         return Stream.of(new Part(result, shown.wrong() ? "wrong" : ""), new Part(cause + rest, ""))
                 .filter(part -> !part.text().isEmpty())
                 .toList();
+    }
+
+    /** A read that went backwards, or missed its client's own write, is more than stale. */
+    private Stream<String> sessionAnomalies() {
+        boolean ofReads = MeasureWords.isOfStaleness(shown.subject())
+                || shown.subject().equals("linearizable");
+        return Harm.OF_SESSIONS.stream()
+                .filter(promise -> ofReads && Findings.is(main, promise, Status.INVALID));
     }
 
     private static boolean fits(String answer) {
@@ -86,9 +103,36 @@ final class GeneratedAnswer {
         }
         Claims story = new Claims(main.claims(finding));
         Narrator narrator = new Narrator(main.dossier());
-        return Stream.concat(
-                new AnswerReasons(main, story, narrator).sentence().stream(),
-                narrator.causes(story, new RerunSentences(main, finding)::mayBlame));
+        RerunSentences reruns = new RerunSentences(main, finding);
+        List<String> wordings = narrator.causes(story, reruns::mayBlame).toList();
+        Optional<String> fault = reruns.decisiveFaults();
+        if (fault.isPresent() && !narrator.causesNameFault(story, reruns::mayBlame)) {
+            // A rule, such as the period of gossip, would seem to explain an age that the fault
+            // caused.
+            wordings = wordings.stream()
+                    .skip(story.has(Conclusion.Stale.class) ? Math.max(0, wordings.size() - 1) : 0)
+                    .map(one -> one + " " + fault.get())
+                    .toList();
+        }
+        String scope = scope(finding, reruns);
+        return Stream.of(
+                        new AnswerReasons(main, story, narrator).sentence().stream(),
+                        wordings.stream(),
+                        fault.stream())
+                .flatMap(some -> some)
+                .map(one -> scope + one);
+    }
+
+    /** If stale reads may have several causes, the sentence says which read it explains. */
+    private String scope(Finding finding, RerunSentences reruns) {
+        if (!MeasureWords.isOfStaleness(shown.subject())
+                || Findings.number(main, "stale-reads") < 2
+                || main.run().faults().isEmpty()
+                || reruns.oneFaultExplainsAll()) {
+            return "";
+        }
+        boolean oldest = main.wrong(finding).equals(SimilarViolations.oldestRead(main.dossier()));
+        return oldest ? "Cause of the oldest: " : "Cause of one of them: ";
     }
 
     private boolean explainsResult(Finding finding) {

@@ -1,5 +1,7 @@
 package dev.anachron.answer;
 
+import dev.anachron.answer.Table.Cell;
+import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Digits;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
@@ -11,17 +13,25 @@ import dev.anachron.report.Report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The latency and staleness of each client group. Requests without an answer count as the slowest. */
 record RequestTable(Report report) {
-    private static final List<String> HEADINGS = List.of(
-            "variant", "requests", "answered", "median", "p99", "slowest", "stale", "oldest");
+    private static final List<Column> COLUMNS = List.of(
+            Column.words("variant"),
+            Column.words("requests"),
+            Column.number("answered"),
+            Column.number("median"),
+            Column.number("p99"),
+            new Column("slowest", Table.Kind.MINOR_NUMBER),
+            Column.number("stale"),
+            Column.number("oldest"));
 
     /** With too many rows, groups are merged by region, and then altogether. */
     Table table(int most, List<String> notes) {
-        List<List<String>> all = rows(judged -> report.summary().variant(judged).groups());
-        List<List<String>> rows = all.size() > most
+        List<List<Cell>> all = rows(judged -> report.summary().variant(judged).groups());
+        List<List<Cell>> rows = all.size() > most
                 ? rows(judged -> GroupNumbers.regions(judged).stream()
                         .map(name -> GroupNumbers.of(judged, name))
                         .toList())
@@ -32,21 +42,26 @@ record RequestTable(Report report) {
         if (rows.size() < all.size()) {
             notes.add("Client groups are merged; --details has each.");
         }
-        if (report.summary().variants().stream()
+        return Table.of(COLUMNS, rows.size() < all.size() ? rows : all);
+    }
+
+    Optional<String> hiddenWaits() {
+        return report.summary().variants().stream()
                 .flatMap(one -> one.groups().stream())
                 .flatMap(one -> one.requests().stream())
-                .anyMatch(RequestTable::hidesWaits)) {
-            notes.add("A client sends nothing while it waits, so its p99 understates long waits.");
-        }
-        return Table.of(HEADINGS, rows.size() < all.size() ? rows : all, 2);
+                .filter(RequestTable::hidesWaits)
+                .findFirst()
+                .map(
+                        one ->
+                                "A client sends nothing while it waits, so its p99 understates long waits.");
     }
 
     private static boolean hidesWaits(RequestAccount requests) {
         return requests.sent().hasP99() && requests.omissionHidesTail();
     }
 
-    private List<List<String>> rows(Function<Judged, List<GroupNumbers>> groups) {
-        List<List<String>> rows = new ArrayList<>();
+    private List<List<Cell>> rows(Function<Judged, List<GroupNumbers>> groups) {
+        List<List<Cell>> rows = new ArrayList<>();
         for (Judged judged : report.variants()) {
             for (GroupNumbers group : groups.apply(judged)) {
                 group.requests().stream()
@@ -57,7 +72,7 @@ record RequestTable(Report report) {
         return rows;
     }
 
-    private List<String> row(Judged judged, GroupNumbers group, RequestAccount requests) {
+    private List<Cell> row(Judged judged, GroupNumbers group, RequestAccount requests) {
         Quantiles sent = requests.sent();
         boolean timed = requests.measured();
         boolean many = sent.hasP99();
@@ -67,14 +82,26 @@ record RequestTable(Report report) {
                 : requests.kind() == OperationKind.TRANSACTION && stale;
         return List.of(
                 RunTable.name(judged, report),
-                (group.name() + " " + requests.kind().plural()).strip(),
-                Digits.grouped(requests.answered().size()) + " of " + Digits.grouped(sent.count()),
-                timed ? sent.median().text() : "",
-                timed && many ? sent.p99().text() : "",
-                timed ? sent.max().text() : "",
-                reads ? MeasureSentences.amount("stale-share", group.staleShare(), "%") : "",
+                Cell.of((group.name() + " " + requests.kind().plural()).strip()),
+                Cell.of(Digits.grouped(requests.answered().size()) + " of "
+                        + Digits.grouped(sent.count())),
+                timed ? latency(sent.median()) : Cell.EMPTY,
+                timed && many ? latency(sent.p99()) : Cell.EMPTY,
+                timed ? latency(sent.max()) : Cell.EMPTY,
+                reads
+                        ? new Cell(
+                                MeasureSentences.amount("stale-share", group.staleShare(), "%"),
+                                stale)
+                        : Cell.EMPTY,
                 reads && stale
-                        ? MeasureSentences.amount("staleness.max", group.oldest(), "ms")
-                        : "");
+                        ? new Cell(
+                                MeasureSentences.amount("staleness.max", group.oldest(), "ms"),
+                                true)
+                        : Cell.EMPTY);
+    }
+
+    static Cell latency(Quantiles.Sample sample) {
+        return Cell.of((sample.over() ? "> " : "")
+                + Quantiles.Sample.of(sample.nanos()).text());
     }
 }

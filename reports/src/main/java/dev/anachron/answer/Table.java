@@ -3,28 +3,95 @@ package dev.anachron.answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Rows of texts under headings.
+ * Rows of texts under headings. A first cell is empty if it equals the one above.
  *
- * @param texts the number of leading columns that hold words; the others hold numbers
+ * @param texts the number of leading columns that hold words
  */
-public record Table(List<String> headings, List<List<String>> rows, int texts) {
+public record Table(List<String> headings, List<List<String>> rows, int texts, Marks marks) {
+    /** What a column holds. A narrow page may omit minor numbers. */
+    public enum Kind {
+        WORDS,
+        NUMBER,
+        MINOR_NUMBER
+    }
+
+    public record Column(String heading, Kind kind) {
+        public static Column words(String heading) {
+            return new Column(heading, Kind.WORDS);
+        }
+
+        public static Column number(String heading) {
+            return new Column(heading, Kind.NUMBER);
+        }
+    }
+
+    /** @param harm whether it shows stale reads, lost writes or a broken promise, and so should catch the eye */
+    public record Cell(String text, boolean harm) {
+        public static final Cell EMPTY = of("");
+
+        public static Cell of(String text) {
+            return new Cell(text, false);
+        }
+    }
+
+    /**
+     * How to typeset a table.
+     *
+     * @param harm for each row, the columns that show harm
+     */
+    public record Marks(List<Kind> kinds, List<List<Integer>> harm) {
+        /** The tables of earlier versions have no marks. */
+        public static final Marks NONE = new Marks(List.of(), List.of());
+    }
+
     /** The table without the columns that are empty in every row, and with each first cell only once in a run of rows. */
-    static Table of(List<String> headings, List<List<String>> rows, int texts) {
-        List<Integer> used = IntStream.range(0, headings.size())
+    public static Table of(List<Column> columns, List<List<Cell>> rows) {
+        List<Integer> used = IntStream.range(0, columns.size())
                 .boxed()
-                .filter(i -> rows.stream().anyMatch(row -> !row.get(i).isEmpty()))
+                .filter(i -> rows.stream().anyMatch(row -> !row.get(i).text().isEmpty()))
                 .toList();
         List<List<String>> shown = new ArrayList<>();
-        String before = "";
-        for (List<String> row : rows) {
+        List<List<Integer>> harm = new ArrayList<>();
+        Cell before = Cell.EMPTY;
+        for (List<Cell> row : rows) {
             boolean repeated = row.get(0).equals(before);
-            shown.add(
-                    used.stream().map(i -> i == 0 && repeated ? "" : row.get(i)).toList());
+            shown.add(used.stream()
+                    .map(i -> i == 0 && repeated ? "" : row.get(i).text())
+                    .toList());
+            harm.add(used.stream()
+                    .filter(i -> row.get(i).harm())
+                    .map(used::indexOf)
+                    .toList());
             before = row.get(0);
         }
-        return new Table(used.stream().map(headings::get).toList(), shown, (int)
-                used.stream().filter(i -> i < texts).count());
+        List<Kind> kinds = used.stream().map(i -> columns.get(i).kind()).toList();
+        int texts = IntStream.range(0, kinds.size())
+                .filter(i -> kinds.get(i) != Kind.WORDS)
+                .findFirst()
+                .orElse(kinds.size());
+        return new Table(
+                used.stream().map(i -> columns.get(i).heading()).toList(),
+                shown,
+                texts,
+                new Marks(kinds, harm));
+    }
+
+    /** A table of words alone. */
+    public static Table ofWords(List<List<Cell>> rows, String... headings) {
+        return of(Stream.of(headings).map(Column::words).toList(), rows);
+    }
+
+    public Kind kind(int column) {
+        if (column < marks.kinds.size()) {
+            return marks.kinds.get(column);
+        }
+        return column < texts ? Kind.WORDS : Kind.NUMBER;
+    }
+
+    public boolean showsHarm(int row, int column) {
+        return row < marks.harm.size() && marks.harm.get(row).contains(column);
     }
 }

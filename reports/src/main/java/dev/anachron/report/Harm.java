@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 public record Harm(String subject) {
     private static final String DURABILITY = "durability";
 
+    /** The promises whose violation a single client can see. */
+    public static final List<String> OF_SESSIONS = List.of("read-your-writes", "monotonic-reads");
+
     /** Harm that lasts and that clients see, the gravest first. */
     private static final List<String> LASTING = List.of(
             "agreement",

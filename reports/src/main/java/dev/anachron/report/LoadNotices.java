@@ -75,28 +75,40 @@ public final class LoadNotices {
                 : Optional.empty();
     }
 
-    /** A sentence for the measuring windows of the variants. */
-    public static List<String> windows(Report report) {
-        // Variants differ by a few milliseconds in their first elections, which needs no line for
-        // each.
-        List<String> starts = report.variants().stream()
-                .filter(LoadNotices::skippedElection)
-                .map(one -> one.dossier().load().measuring().window().fromNanos())
-                .sorted()
-                .map(SimTime::length)
-                .distinct()
-                .toList();
-        String start = starts.size() > 1
-                ? "between " + starts.get(0) + " and " + starts.get(starts.size() - 1)
-                : String.join("", starts);
+    /** The measuring window and the deadline, in one line unless the variants differ in them. */
+    public static List<String> measuring(Report report) {
+        List<String> windows = windows(report);
+        List<String> deadlines = deadlines(report);
+        List<String> both = Stream.concat(windows.stream(), deadlines.stream()).toList();
+        return windows.size() == 1 && deadlines.size() == 1
+                ? List.of(String.join(" ", both))
+                : both;
+    }
+
+    private static List<String> windows(Report report) {
         return byVariant(
                 report,
                 one -> skippedElection(one)
                                 && !one.variant().setup().measuring().hasWindow()
-                        ? Optional.of("Measured from " + start + ", after the first election.")
+                        ? Optional.of(afterElection(
+                                one.dossier().load().measuring().window().fromNanos(),
+                                one.run().simulatedNanos()))
                         : window(one)
                                 .map(time -> "Measured " + time
                                         + "; promises are judged on the whole run."));
+    }
+
+    /** Variants differ a little in their first elections, so the time is told only if it is a notable part of the run. */
+    public static String afterElection(long fromNanos, long durationNanos) {
+        return "Measured "
+                + (fromNanos > Math.max(SimTime.millis(500), durationNanos / 10)
+                        ? "from " + SimTime.length(fromNanos) + ", "
+                        : "")
+                + "after the first election.";
+    }
+
+    public static String outageRule(String deadline) {
+        return "Outage: a request fails or waits " + deadline + ".";
     }
 
     private static boolean skippedElection(Judged judged) {
@@ -126,7 +138,7 @@ public final class LoadNotices {
     }
 
     /** A sentence for each deadline of the variants if one had an outage, asks about it, or had a long wait. */
-    public static List<String> deadlines(Report report) {
+    private static List<String> deadlines(Report report) {
         boolean matters = report.variants().stream()
                 .anyMatch(one -> asksAboutAvailability(one)
                         || LongestOutage.of(one).isPresent()
@@ -136,8 +148,7 @@ public final class LoadNotices {
                 report,
                 one -> Optional.of(one.dossier())
                         .filter(run -> matters && !run.byClient().isEmpty())
-                        .map(run -> "A request counts as an outage if it fails or waits "
-                                + deadlines(run) + "."));
+                        .map(run -> outageRule(deadlines(run))));
     }
 
     /** Lists each sentence once, with the names of its variants unless all have it. */
@@ -222,10 +233,16 @@ public final class LoadNotices {
                         + ": true' in cluster.settings, local reads do not"));
     }
 
-    /** Most clients skip some requests, which is no news unless the question is about load. */
+    /** Most clients skip some requests, which is no news unless the question is about load, or no outage explains a great share. */
     private static Optional<Notice> rate(Judged judged) {
         Dossier run = judged.dossier();
-        if (run.load().skipped().isEmpty() || asked(judged).noneMatch(LoadNotices::isOfLoad)) {
+        boolean unexplained = judged.expectations().isEmpty()
+                && LongestOutage.of(judged).isEmpty()
+                && 4 * run.load().skipped().size()
+                        > run.history().operations().size()
+                                + run.load().skipped().size();
+        if (run.load().skipped().isEmpty()
+                || (!unexplained && asked(judged).noneMatch(LoadNotices::isOfLoad))) {
             return Optional.empty();
         }
         Interval window = run.load().measuring().window();

@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Interval;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.Violation;
@@ -11,6 +12,7 @@ import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
+import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Told;
 
@@ -86,16 +88,24 @@ record MainFinding(Judged judged, String subject, Told told) {
                 : counted(errors.size());
     }
 
-    /** A verdict proves its first stale read. If that is ordinary lag, the oldest one may show what a fault did. */
+    /** A verdict proves its first stale read. The answer names the oldest, which may show what a fault, or a later fault, did. */
     private Finding preferringFault(Finding first) {
-        boolean replaceable = first.checker().equals("linearizable")
-                && told.answer().isEmpty()
-                && !judged.run().faults().isEmpty()
-                && new Claims(judged.claims(first)).has(Conclusion.Stale.class)
-                && !isOfFault(first);
-        return replaceable
+        if (!first.checker().equals("linearizable")
+                || !told.answer().isEmpty()
+                || judged.run().faults().isEmpty()
+                || !new Claims(judged.claims(first)).has(Conclusion.Stale.class)) {
+            return first;
+        }
+        Interval between = new Interval(
+                judged.wrong(first).map(Operation::returnedNanos).orElse(0L),
+                SimilarViolations.oldestRead(judged.dossier())
+                        .map(Operation::invokedNanos)
+                        .orElse(0L));
+        boolean laterFault = judged.run().faults().stream()
+                .anyMatch(fault -> fault.hadEffect() && between.contains(fault.atNanos()));
+        return laterFault || !isOfFault(first)
                 ? judged.explainedNumber("staleness.max")
-                        .filter(this::isOfFault)
+                        .filter(oldest -> laterFault || isOfFault(oldest))
                         .orElse(first)
                 : first;
     }

@@ -1,5 +1,7 @@
 package dev.anachron.report;
 
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
 
@@ -32,9 +34,32 @@ record MainVariant(List<Judged> runs, List<VariantSummary> variants, Told told) 
                 .flatMap(some -> some)
                 .filter(i -> variants.get(i).wrong())
                 .findFirst()
+                .map(first -> stalest(first, all))
                 .or(() -> compared.max(Comparator.comparingDouble(this::cost))
                         .filter(i -> cost(i) > Findings.CLEARLY_WORSE * cost(0)))
                 .orElse(0);
+    }
+
+    /** Among variants that break the same promises, far older reads tell more. */
+    private int stalest(int first, List<Integer> all) {
+        if (!told.answer().isEmpty()
+                || !MeasureWords.isOfStaleness(variants.get(first).subject())) {
+            return first;
+        }
+        return all.stream()
+                .filter(i -> variants.get(i).wrong()
+                        && broken(i).equals(broken(first))
+                        && oldest(i) > Findings.CLEARLY_WORSE * oldest(first))
+                .max(Comparator.comparingDouble(this::oldest))
+                .orElse(first);
+    }
+
+    private List<String> broken(int index) {
+        return Findings.names(runs.get(index).findings(), Status.INVALID);
+    }
+
+    private double oldest(int index) {
+        return Findings.number(runs.get(index), "staleness.max");
     }
 
     /** A greater cost is worse for clients. */

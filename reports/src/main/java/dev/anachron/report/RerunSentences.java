@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -39,6 +41,25 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
         return reruns.isEmpty()
                 || faults(this::helps).stream()
                         .anyMatch(one -> one.description().type() == type);
+    }
+
+    /** Names the one or two faults without which the run was clearly better. */
+    public Optional<String> decisiveFaults() {
+        List<String> names = faults(this::helps).stream().map(this::name).toList();
+        return names.isEmpty() || names.size() > 2
+                ? Optional.empty()
+                : Optional.of((names.size() == 1
+                                ? "The decisive fault was "
+                                : "The decisive faults were ")
+                        + Enumerations.all(names) + ".");
+    }
+
+    /** Whether the harm vanishes altogether without one of the faults. */
+    public boolean oneFaultExplainsAll() {
+        return !faults(one -> judged.causes(finding).measure().equals(finding.checker())
+                        ? one.result().value() == 0
+                        : one.status() == Status.VALID)
+                .isEmpty();
     }
 
     /** Whether the number is the same without this fault, and depends on another one. */

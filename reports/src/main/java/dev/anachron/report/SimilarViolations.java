@@ -86,6 +86,13 @@ public final class SimilarViolations {
         return Staleness.of(dossier).stream().filter(ReadStaleness::stale).map(ReadStaleness::read);
     }
 
+    public static Optional<Operation> oldestRead(Dossier dossier) {
+        return Staleness.measured(dossier, "").stream()
+                .filter(ReadStaleness::stale)
+                .max(Comparator.comparingLong(ReadStaleness::staleNanos))
+                .map(ReadStaleness::read);
+    }
+
     /** The number of reads that went back in time, if this is the error in the run; otherwise 0. */
     public static long back(Judged judged) {
         return Focus.of(judged)

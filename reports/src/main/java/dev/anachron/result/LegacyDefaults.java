@@ -2,6 +2,7 @@ package dev.anachron.result;
 
 import com.fasterxml.jackson.annotation.JacksonInject;
 import dev.anachron.answer.RunTable;
+import dev.anachron.answer.Table;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.page.Distinction;
 import dev.anachron.page.Lesson;
@@ -36,6 +37,8 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(Distinction.class, Distinction.NONE),
             Map.entry(VendorDepartures.class, VendorDepartures.NONE),
             Map.entry(RunTable.class, RunTable.NONE),
+            Map.entry(RunTable.Common.class, RunTable.Common.NONE),
+            Map.entry(Table.Marks.class, Table.Marks.NONE),
             Map.entry(Overview.class, Overview.NONE),
             Map.entry(Reply.class, Reply.NONE),
             Map.entry(VariantHeadline.class, VariantHeadline.NONE),

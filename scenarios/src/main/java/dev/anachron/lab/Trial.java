@@ -8,6 +8,8 @@ import dev.anachron.load.Problem;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.protocol.Protocols;
 import dev.anachron.spi.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,9 +142,16 @@ public final class Trial {
                         "name: " + protocol + "-test\n",
                         "question: Does " + protocol + " keep its promises?\n",
                         "duration: 10s\n",
-                        "cluster: { protocol: " + protocol + ", nodes: " + nodes + " }\n",
+                        "cluster: { " + (isSystem() ? "system: " : "protocol: ") + protocol
+                                + ", nodes: " + nodes + " }\n",
                         clientList,
                         faultList)
                 .collect(Collectors.joining());
+    }
+
+    private boolean isSystem() {
+        return own == null
+                && SystemProfile.NAMES.contains(protocol)
+                && Protocols.ALL.stream().noneMatch(one -> one.name().equals(protocol));
     }
 }

@@ -239,9 +239,9 @@ public final class RunCommand extends Subcommand {
                         .isPresent()) {
             terminal()
                     .out()
-                    .println(
-                            "This was one seed and one setting. For the whole experiment: anachron sweep "
-                                    + Shell.quoted(arguments.scenario));
+                    .println("This was one seed and one setting. For the whole experiment:"
+                            + System.lineSeparator() + "  anachron sweep "
+                            + Shell.quoted(arguments.scenario));
         }
         return switch (Judgement.outcome(report)) {
             case MET -> Exit.OK;

@@ -2,8 +2,8 @@ package dev.anachron.cli.run;
 
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.RunTable;
+import dev.anachron.answer.ShortStory;
 import dev.anachron.answer.Story;
-import dev.anachron.answer.Table;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
@@ -44,9 +44,9 @@ public final class ShortTranscript {
         String main = report.main().variant().name();
         report.variants()
                 .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
-        printTable(false);
+        FittedTable.print(RunTable.of(report, false), terminal);
         layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
-                + terminal.faint("--details shows all verdicts and stories."));
+                + terminal.faint("--details shows more."));
         if (report.variants().stream()
                 .flatMap(one -> one.expectations().stream())
                 .anyMatch(one -> one.refuted()
@@ -60,18 +60,8 @@ public final class ShortTranscript {
         Transcript all = new Transcript(terminal, Layout.unlimited(terminal));
         report.variants()
                 .forEach(judged -> all.variant(judged, Story.ofFinding(judged, report.summary())));
-        printTable(true);
+        FittedTable.print(RunTable.of(report, true), terminal);
         parts.conclusion(report).ifPresent(layout::line);
-    }
-
-    private void printTable(boolean complete) {
-        RunTable table = RunTable.of(report, complete);
-        for (Table part : table.parts()) {
-            layout.line("");
-            new FittedTable(part, layout.width()).print(terminal);
-        }
-        layout.line("");
-        table.notes().forEach(layout::line);
     }
 
     /** Prints the caveats, and the answer last. */
@@ -90,8 +80,9 @@ public final class ShortTranscript {
     /** A variant with an unmet expectation tells all its stories, since any of them may hold the reason. */
     private void variant(Judged judged, boolean main) {
         boolean met = !judged.refuted();
-        Optional<Story> story =
-                main && met ? Story.ofFinding(judged, report.summary()) : Optional.empty();
+        Optional<ShortStory> story = main && met
+                ? report.summary().focus(judged).map(focus -> ShortStory.of(judged, focus))
+                : Optional.empty();
         boolean steps = main && met && story.isEmpty() && Steps.captioned(judged);
         List<Transcript.Field> remarks = parts.remarks(judged).stream()
                 .filter(one -> !(skipsPrinted && one.name().equals(LoadNotices.SKIPPED)))
@@ -101,7 +92,9 @@ public final class ShortTranscript {
             return;
         }
         layout.line("");
-        layout.line(heading(judged));
+        if (report.variants().size() > 1 || !judged.variant().story().isBlank()) {
+            layout.line(heading(judged));
+        }
         parts.unmet(judged);
         remarks.forEach(parts::field);
         story.ifPresent(one -> parts.story(judged, one));

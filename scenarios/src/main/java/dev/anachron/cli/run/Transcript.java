@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.answer.ShortStory;
 import dev.anachron.answer.Story;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
@@ -318,9 +319,14 @@ public final class Transcript {
     }
 
     /** Prints one violation with its story and the author's notes. */
-    void story(Judged judged, Story story) {
-        layout.line("  ", story.heading());
-        steps(Steps.among(told(story.steps()), judged));
+    void story(Judged judged, ShortStory story) {
+        if (!story.heading().isEmpty()) {
+            layout.line("  ", story.heading());
+        }
+        steps("  ", Steps.among(told(story.steps()), judged));
+        if (!story.reruns().isEmpty()) {
+            layout.line("  ", story.reruns());
+        }
     }
 
     private static List<Told> story(Judged judged, Finding finding) {
@@ -334,8 +340,12 @@ public final class Transcript {
     }
 
     private void steps(List<Told> steps) {
+        steps("    ", steps);
+    }
+
+    private void steps(String indent, List<Told> steps) {
         steps.forEach(
-                step -> layout.line("    " + SimTime.moment(step.atNanos()) + "  ", step.text()));
+                step -> layout.line(indent + SimTime.moment(step.atNanos()) + "  ", step.text()));
     }
 
     private void expectations(Judged judged) {

@@ -1,76 +1,166 @@
 package dev.anachron.cli.terminal;
 
+import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.base.ControlCharacters;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Prints a table within a width. If it is too wide, the cells of the widest columns take several lines. */
+/**
+ * Prints a table within the terminal's width, and never splits a word or number. If it is too wide, headings and texts take
+ * several lines, the names of groups get lines of their own, or the last columns continue in a second table.
+ */
 public final class FittedTable {
     private static final String GAP = "  ";
 
+    /** A text is hard to read in a narrower column. */
+    private static final int READABLE = 18;
+
     private final Table table;
-    private final int[] widths;
+    private final Terminal terminal;
+    private final int width;
 
-    public FittedTable(Table table, int width) {
+    private FittedTable(Table table, Terminal terminal) {
         this.table = table;
-        this.widths = table.headings().stream().mapToInt(String::length).toArray();
-        table.rows()
-                .forEach(row -> Arrays.setAll(
-                        widths,
-                        i -> Math.max(widths[i], Math.min(width, row.get(i).length()))));
-        while (IntStream.of(widths).sum() + GAP.length() * (widths.length - 1) > width) {
-            widths[
-                    IntStream.range(0, widths.length)
-                            .boxed()
-                            .max(Comparator.comparingInt(this::slack))
-                            .orElseThrow()]--;
+        this.terminal = terminal;
+        this.width = Layout.wrapping(terminal).width();
+    }
+
+    /** Prints the parts, what is equal in all their rows, and the notes. */
+    public static void print(RunTable whole, Terminal terminal) {
+        Layout layout = Layout.wrapping(terminal);
+        whole.parts().forEach(part -> print(part, terminal));
+        layout.line("");
+        for (List<Table.Cell> line : whole.common().lines()) {
+            layout.line(line.stream()
+                    .map(one -> one.harm() ? terminal.bad(one.text()) : one.text())
+                    .collect(Collectors.joining()));
+        }
+        whole.notes().forEach(layout::line);
+    }
+
+    /** Prints an empty line and the table. */
+    public static void print(Table table, Terminal terminal) {
+        new FittedTable(table, terminal)
+                .print(IntStream.range(0, table.headings().size()).boxed().toList());
+    }
+
+    private void print(List<Integer> columns) {
+        List<Integer> others = columns.subList(1, columns.size());
+        boolean grouped = table.rows().stream().anyMatch(row -> row.get(0).isEmpty());
+        int names = Math.max(1, Math.min(table.texts(), 2));
+        if (fits(columns, width) || others.isEmpty()) {
+            printRows(columns, "");
+        } else if ((grouped && fits(others, width - GAP.length())) || columns.size() <= names + 1) {
+            printRows(others, GAP);
+        } else {
+            int end = columns.size() - 1;
+            while (end > names + 1
+                    && (!fits(columns.subList(0, end), width) || isWords(columns.get(end - 1)))) {
+                end--;
+            }
+            print(columns.subList(0, end));
+            print(Stream.concat(
+                            columns.stream().limit(isWords(table.texts()) ? 1 : names),
+                            columns.stream().skip(end))
+                    .toList());
         }
     }
 
-    /** Columns shrink first where that breaks no number and no word. */
-    private int slack(int column) {
-        int whole = table.rows().stream()
-                .map(row -> row.get(column))
-                .flatMap(cell ->
-                        column < table.texts() ? Stream.of(cell.split(" ")) : Stream.of(cell))
-                .mapToInt(String::length)
-                .max()
-                .orElse(0);
-        int word = Stream.of(table.headings().get(column).split(" "))
-                .mapToInt(String::length)
-                .max()
-                .orElse(0);
-        return widths[column] + (widths[column] > Math.max(whole, word) ? Short.MAX_VALUE : 0);
+    private boolean isWords(int column) {
+        return column >= table.headings().size() || table.kind(column) == Table.Kind.WORDS;
     }
 
-    public void print(Terminal terminal) {
-        if (widths.length > table.texts() || widths.length > 1) {
-            lines(table.headings()).forEach(line -> terminal.out().println(terminal.faint(line)));
+    private boolean fits(List<Integer> columns, int room) {
+        return total(columns.stream().mapToInt(this::narrowest).toArray()) <= room;
+    }
+
+    private static int total(int[] widths) {
+        return IntStream.of(widths).sum() + GAP.length() * (widths.length - 1);
+    }
+
+    private int narrowest(int column) {
+        return Math.max(
+                longest(Layout.wrapped(table.headings().get(column), 1).stream()),
+                cellWidth(column, READABLE));
+    }
+
+    /** The width of a column's cells if its texts are broken to fit this room. */
+    private int cellWidth(int column, int room) {
+        return longest(table.rows().stream()
+                .flatMap(row ->
+                        lines(row.get(column), isWords(column) ? room : Integer.MAX_VALUE)
+                                .stream()));
+    }
+
+    private static int longest(Stream<String> texts) {
+        return texts.mapToInt(String::length).max().orElse(0);
+    }
+
+    private static List<String> lines(String cell, int room) {
+        return Layout.wrapped(ControlCharacters.escaped(cell), room);
+    }
+
+    /** Headings are broken before cells, since that costs only one line. */
+    private int[] widths(List<Integer> columns, int room) {
+        int[] least = columns.stream().mapToInt(this::narrowest).toArray();
+        int[] cells =
+                columns.stream().mapToInt(column -> cellWidth(column, room)).toArray();
+        int[] widths = IntStream.range(0, cells.length)
+                .map(i ->
+                        Math.max(cells[i], table.headings().get(columns.get(i)).length()))
+                .toArray();
+        for (int excess = total(widths) - room; excess > 0; excess--) {
+            IntStream.range(0, widths.length)
+                    .boxed()
+                    .filter(i -> widths[i] > least[i])
+                    .max(Comparator.comparing((Integer i) -> widths[i] > cells[i])
+                            .thenComparingInt(i -> widths[i]))
+                    .ifPresent(i -> widths[i]--);
         }
-        table.rows().forEach(row -> lines(row).forEach(terminal.out()::println));
+        return widths;
     }
 
-    private List<String> lines(List<String> row) {
-        String[] rest = row.stream().map(ControlCharacters::escaped).toArray(String[]::new);
+    /** @param indent not empty if the first cells are printed above their rows */
+    private void printRows(List<Integer> columns, String indent) {
+        int[] widths = widths(columns, width - indent.length());
+        terminal.out().println();
+        lines(table.headings(), columns, widths, column -> false)
+                .forEach(line -> terminal.out().println(indent + terminal.faint(line)));
+        for (int i = 0; i < table.rows().size(); i++) {
+            int index = i;
+            List<String> row = table.rows().get(i);
+            if (!indent.isEmpty() && !row.get(0).isEmpty()) {
+                lines(row.get(0), width).forEach(terminal.out()::println);
+            }
+            lines(row, columns, widths, column -> table.showsHarm(index, column))
+                    .forEach(line -> terminal.out().println(indent + line));
+        }
+    }
+
+    private List<String> lines(
+            List<String> row, List<Integer> columns, int[] widths, IntPredicate harm) {
+        List<List<String>> cells = IntStream.range(0, widths.length)
+                .mapToObj(i -> lines(row.get(columns.get(i)), widths[i]))
+                .toList();
         List<String> lines = new ArrayList<>();
-        while (Stream.of(rest).anyMatch(cell -> !cell.isEmpty())) {
+        for (int number = 0;
+                number < cells.stream().mapToInt(List::size).max().orElse(0);
+                number++) {
             StringBuilder line = new StringBuilder();
-            for (int i = 0; i < rest.length; i++) {
-                int space = rest[i].lastIndexOf(' ', widths[i]);
-                int end = rest[i].length() <= widths[i]
-                        ? rest[i].length()
-                        : space > 0 ? space : widths[i];
-                String padding = " ".repeat(widths[i] - end);
-                String piece = rest[i].substring(0, end);
-                line.append(i < table.texts() ? piece + padding : padding + piece)
+            for (int i = 0; i < widths.length; i++) {
+                String piece = number < cells.get(i).size() ? cells.get(i).get(number) : "";
+                String padding = " ".repeat(Math.max(0, widths[i] - piece.length()));
+                String styled =
+                        !piece.isEmpty() && harm.test(columns.get(i)) ? terminal.bad(piece) : piece;
+                line.append(isWords(columns.get(i)) ? styled + padding : padding + styled)
                         .append(GAP);
-                rest[i] = rest[i].substring(end).stripLeading();
             }
             lines.add(line.toString().stripTrailing());
         }

@@ -53,9 +53,11 @@ public final class Headline implements Progress {
                     .println(terminal.bold(scenario.name()) + " · seed " + scenario.seed()
                             + " · Anachron " + Version.number());
             if (!sets.isEmpty()) {
-                terminal.out().println("with " + String.join(", ", sets));
+                Layout.wrapping(terminal).line("with " + String.join(", ", sets));
             }
-            terminal.out().println(scenario.question());
+            if (!scenario.question().isEmpty()) {
+                Layout.wrapping(terminal).line(scenario.question());
+            }
             terminal.out().flush();
         }
     }

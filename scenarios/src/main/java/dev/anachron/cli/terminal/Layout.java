@@ -1,6 +1,7 @@
 package dev.anachron.cli.terminal;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record Layout(PrintWriter out, int width) {
     /** The width does not depend on the terminal, so that the output is the same everywhere. */
-    private static final int COLUMNS = 100;
+    private static final int COLUMNS = 80;
 
     /** A text keeps this many columns, however wide the columns before it are. */
     private static final int NARROWEST = 30;
@@ -19,8 +20,8 @@ public record Layout(PrintWriter out, int width) {
     private static final String GAP = "  ";
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
 
-    /** Any space, except that between a time and its unit. */
-    private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!m?s\\b)");
+    /** Any space, except that between a number and its unit or its sign. */
+    private static final Pattern BREAK = Pattern.compile("(?<![\\d>]) |(?<=\\d) (?!m?s\\b|%)");
 
     public static Layout wrapping(Terminal terminal) {
         return new Layout(terminal.out(), COLUMNS);
@@ -37,19 +38,28 @@ public record Layout(PrintWriter out, int width) {
     /** Prints a text after a start. Further lines of the text begin below its first word. */
     public void line(String start, String text) {
         int indent = columns(start);
-        int room = Math.max(NARROWEST, width - indent);
-        StringBuilder line = new StringBuilder(start);
+        List<String> lines = wrapped(text, Math.max(NARROWEST, width - indent));
+        for (int i = 0; i < lines.size(); i++) {
+            out.println((i == 0 ? start : " ".repeat(indent)) + lines.get(i));
+        }
+    }
+
+    /** Breaks a text into lines. Only a single word can be longer than the room. */
+    static List<String> wrapped(String text, int room) {
+        List<String> lines = new ArrayList<>();
+        StringBuilder line = new StringBuilder();
         int used = -1;
         for (String word : BREAK.split(text, -1)) {
             if (used >= 0 && used + 1 + columns(word) > room) {
-                out.println(line);
-                line = new StringBuilder(" ".repeat(indent));
+                lines.add(line.toString());
+                line.setLength(0);
                 used = -1;
             }
             line.append(used < 0 ? "" : " ").append(word);
             used += 1 + columns(word);
         }
-        out.println(line);
+        lines.add(line.toString());
+        return lines;
     }
 
     /** Prints rows of equal length as a table. Only the last column is broken into lines. */

@@ -119,6 +119,8 @@ final class TargetsReader {
             problems.add(
                     word.place(),
                     "'it' is the node that had the event of 'when', and there is none here; expected a name, or 'it' as the target of a fault with 'when'");
+        } else if (parties.regions().containsKey(text)) {
+            problems.add(word.place(), "'" + text + "' is a region; expected " + REGION + text);
         } else if (parties.certain()) {
             problems.unknown(
                     word.place(),

@@ -185,8 +185,22 @@ public final class Waits {
                             client, request(subject, client, outage, shard), outage.toNanos()));
                 }
             }
+            slowestOfOpenClient(client, shard).ifPresent(waits::add);
         });
         return waits;
+    }
+
+    /** An open client can get late answers all through an outage, so one request may wait longer than any silence lasts. */
+    private static Optional<Wait> slowestOfOpenClient(NodeId client, Dossier shard) {
+        return shard.byClient().getOrDefault(client, List.of()).stream()
+                .filter(one -> one.ok()
+                        && !one.client().equals(client)
+                        && shard.load().measures(one.client(), one.invokedNanos()))
+                .max(Comparator.comparingLong(Operation::latencyNanos))
+                .filter(one -> Outages.of(shard).byClient().getOrDefault(client, List.of()).stream()
+                        .anyMatch(outage -> outage.contains(one.invokedNanos())
+                                && one.returnedNanos() < outage.toNanos()))
+                .map(one -> new Wait(one.client(), one.invokedNanos(), one.returnedNanos()));
     }
 
     /** Whether a shard gave a client no answer during all this time. */
@@ -204,8 +218,10 @@ public final class Waits {
         List<Operation> answered = outages.isEmpty()
                 ? List.of()
                 : part.byClient().getOrDefault(client, List.of()).stream()
-                        .filter(one -> one.ok() && one.client().equals(client))
+                        .filter(Operation::ok)
+                        .sorted(Comparator.comparingLong(Operation::returnedNanos))
                         .toList();
+        boolean open = answered.stream().anyMatch(one -> !one.client().equals(client));
         List<Interval> waits = new ArrayList<>();
         int next = 0;
         for (Interval outage : outages) {
@@ -213,7 +229,8 @@ public final class Waits {
             for (;
                     next < answered.size() && answered.get(next).returnedNanos() < outage.toNanos();
                     next++) {
-                if (answered.get(next).invokedNanos() > outage.fromNanos()) {
+                Operation one = answered.get(next);
+                if ((open ? one.returnedNanos() : one.invokedNanos()) > outage.fromNanos()) {
                     waits.add(new Interval(fromNanos, answered.get(next).returnedNanos()));
                     fromNanos = answered.get(next).returnedNanos();
                 }

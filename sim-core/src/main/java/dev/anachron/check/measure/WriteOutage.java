@@ -87,7 +87,26 @@ public record WriteOutage(NodeId client, Interval time, boolean atLeast) {
     /** The reads of other clients count only if no client could write, since they may be on another side of a partition. */
     private boolean hasReads(List<Operation> all) {
         // Clients notice the end of any outage at slightly different times.
-        long untilNanos = time.toNanos() - Math.min(time.nanos() / 2, Outages.NOTABLE_NANOS);
+        long noticedNanos = time.toNanos() - Math.min(time.nanos() / 2, Outages.NOTABLE_NANOS);
+        // A read after the last missed write shows only that the client had not tried to write
+        // again.
+        long untilNanos = Math.min(
+                noticedNanos,
+                all
+                        .subList(
+                                firstIndex(all, one -> one.invokedNanos() >= time.fromNanos()),
+                                firstIndex(all, one -> one.invokedNanos() > time.toNanos()))
+                        .stream()
+                        .filter(one -> writes(one)
+                                && one.client().owner().equals(client)
+                                && (!one.ok() || one.latencyNanos() >= Deadline.LEAST_NANOS))
+                        .mapToLong(one -> Math.max(
+                                one.invokedNanos(),
+                                one.ok()
+                                        ? one.returnedNanos()
+                                        : one.returnedNanos() - Outages.NOTABLE_NANOS))
+                        .max()
+                        .orElse(noticedNanos));
         List<Operation> answered = all
                 .subList(
                         firstIndex(all, one -> one.invokedNanos() >= time.fromNanos()),

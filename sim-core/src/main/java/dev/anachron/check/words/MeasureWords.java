@@ -3,6 +3,7 @@ package dev.anachron.check.words;
 import dev.anachron.check.SelectedMeasure;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -44,6 +45,7 @@ public record MeasureWords(String noun, String singular, String clause) {
 
         count("aborts", "aborted attempt(s)", "# attempt(s) at a transaction (were) aborted");
         count("elections", "election(s)", "# election(s) (were) won");
+        count("leader-changes", "leader change(s)", "the leader changed # time(s)");
         count("refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
         count("wake-ups", "notification(s)", "watching clients got # notification(s)");
         count("woken-at-once", "client(s) woken at once", "the busiest change woke # client(s)");
@@ -66,10 +68,20 @@ public record MeasureWords(String noun, String singular, String clause) {
         amount("staleness.max", "greatest staleness", "reads were stale by up to #");
         amount("utilisation.(.+)", "utilisation of the busiest $1", "");
         amount("fresh-at.(.+)", "share of fresh reads $1 after a write", "");
+        amount("fresh-after.(p9+).swept", "$1 of the time until probing reads are fresh", "");
         amount("fresh-after.(p9+).*", "$1 of the time until reads are fresh", "");
         amount("within-versions.1", "share of reads of the latest version", "");
         amount("within-versions.(.+)", "share of reads of the latest $1 versions", "");
         amount("probe.(read|write).(.+)", "$2 of the probe's $1 latency", "");
+        for (String among : List.of("sent", "offered")) {
+            String name = "latency.(read|write)." + among;
+            String rest =
+                    " latency of " + (among.equals("sent") ? "sent" : "sent and skipped") + " $1s";
+            amount(name + ".p50", "median" + rest, "");
+            amount(name + ".max", "greatest" + rest, "");
+            amount(name + ".p999", "p99.9" + rest, "");
+            amount(name + ".(.+)", "$2" + rest, "");
+        }
         amount("latency.(read|write).*p50", "median $1 latency", "the median $1 took #");
         amount("latency.(read|write).*mean", "mean $1 latency", "$1s took # on average");
         amount("latency.(read|write).*max", "greatest $1 latency", "the slowest $1 took #");

@@ -73,7 +73,9 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                 .filter(one -> !repeats(one))
                 .sorted(Comparator.comparing(one -> one instanceof RollCall))
                 .forEach(story::add));
-        spent.list().forEach(story::add);
+        spent.all(OutageClaim.TimeSpent.class)
+                .filter(one -> !retriedDuringFailover(one))
+                .forEach(story::add);
         tellElections(slow.map(one -> Exchange.of(one, story.trace()).answeredNanos())
                 .orElse(time.toNanos()));
         tellGivingUp();
@@ -92,6 +94,16 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         slow.orElse(null),
                         stretches,
                         answered.isEmpty() && time.toNanos() >= story.trace().endNanos()));
+    }
+
+    /** A client retries until a new leader can answer, so its timer is only a symptom. */
+    private boolean retriedDuringFailover(OutageClaim.TimeSpent spent) {
+        CriticalPaths.Part longest = spent.parts().get(0);
+        Interval secondHalf = new Interval(time.toNanos() - time.nanos() / 2, time.toNanos());
+        return longest.kind() == Kind.TIMER
+                && longest.parties().contains(client)
+                && story.timeline().leaderships().stream()
+                        .anyMatch(led -> secondHalf.contains(led.fromNanos()));
     }
 
     /** The longest stretch for each reason, ordered by the total time of that reason. A wait in a queue is one stretch. */

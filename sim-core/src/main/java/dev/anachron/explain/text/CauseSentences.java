@@ -68,21 +68,11 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         SUMMARIES.put(ConsensusClaim.SameBallot.class, "One ballot was used twice.");
         SUMMARIES.put(ConsensusClaim.Unready.class, "A new leader answered before it caught up.");
         SUMMARIES.put(Copy.Executed.class, "A request was executed more than once.");
-        SUMMARIES.put(OutageClaim.Candidacies.class, "Nodes stood for election again and again.");
     }
 
     /** The mechanism with what completes it, and then the mechanism alone. */
     Stream<String> wordings() {
-        // A power cut lets nodes forget their votes, too, but the lost write is what matters.
-        String mechanism = Stream.<Claim>concat(
-                        story.all(Copy.Gone.class)
-                                .filter(gone -> !(gone.event() instanceof Noted)
-                                        && story.has(ConsensusClaim.VotedTwice.class)),
-                        ShortAnswer.ranked(story.list()).stream())
-                .findFirst()
-                .or(() -> story.last(TransactionClaim.Deadlock.class))
-                .map(this::of)
-                .orElse("");
+        String mechanism = mechanism().map(this::of).orElse("");
         Stream<String> more = Stream.of(
                         story.last(Copy.Rule.class),
                         story.last(Copy.ClockError.class),
@@ -93,6 +83,46 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         return mechanism.isEmpty()
                 ? Stream.empty()
                 : Stream.concat(more.map(one -> mechanism + " " + one), Stream.of(mechanism));
+    }
+
+    /** A power cut lets nodes forget their votes, too, but the lost write is what matters. */
+    private Optional<Claim> mechanism() {
+        return Stream.<Claim>concat(
+                        story.all(Copy.Gone.class)
+                                .filter(gone -> !(gone.event() instanceof Noted)
+                                        && story.has(ConsensusClaim.VotedTwice.class)),
+                        ShortAnswer.ranked(story.list()).stream())
+                .findFirst()
+                .or(() -> story.last(TransactionClaim.Deadlock.class));
+    }
+
+    /** Whether the wordings say what a fault did. */
+    boolean nameFault() {
+        return mechanism()
+                .filter(claim -> uninformed(claim).isPresent()
+                        || Stream.of(
+                                        RollCall.class,
+                                        Path.Stopped.class,
+                                        Copy.ClockError.class,
+                                        Copy.Outnumbered.class,
+                                        Copy.Unflushed.class)
+                                .anyMatch(kind -> kind.isInstance(claim)))
+                .isPresent();
+    }
+
+    /** The node of a claim from which a fault kept the news. */
+    private Optional<NodeId> uninformed(Claim claim) {
+        List<NodeId> nodes = List.of();
+        if (claim instanceof Step.Unaware unaware) {
+            nodes = List.of(unaware.own().node());
+        } else if (claim instanceof Copy.Behind behind) {
+            nodes = List.of(behind.node());
+        } else if (claim instanceof Copy.Lacked lacked) {
+            nodes = List.of(lacked.node());
+        } else if (claim instanceof Copy.Overlap sets) {
+            nodes = HeldVersion.nodes(sets.read().replicas());
+        }
+        return nodes.stream().filter(node -> !effects(node).isEmpty()).findFirst();
     }
 
     /** The text is empty if the claim has no short sentence. */
@@ -114,6 +144,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 && HeldVersion.nodes(sets.read().replicas()).stream()
                         .anyMatch(sets.write().replicas()::contains)) {
             return "";
+        } else if (claim instanceof Copy.Overlap) {
+            return uninformed(claim)
+                    .map(node -> after(node, "lacked the write") + " The quorums did not overlap.")
+                    .orElseGet(() -> narrator.words(claim));
         } else if (claim instanceof RollCall call) {
             return missingPeers(call);
         } else if (claim instanceof TransactionClaim.Deadlock) {
@@ -126,6 +160,11 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     /** A sentence about a node, which begins with the fault that kept the news from it. */
     private String after(NodeId node, String deed) {
+        String faults = effects(node);
+        return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + deed + ".";
+    }
+
+    private String effects(NodeId node) {
         Stream<FaultType> stops = story.all(Step.Processes.class)
                 .filter(one ->
                         one.nodes().contains(node) && one.change() == ProcessChanged.Change.PAUSED)
@@ -134,13 +173,12 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .filter(one -> one.to().contains(node))
                 .flatMap(one -> Stream.ofNullable(one.fault()))
                 .map(one -> one.description().type());
-        String faults = Stream.concat(stops, links)
+        return Stream.concat(stops, links)
                 .filter(blamed)
                 .map(CauseSentences::effect)
                 .filter(one -> !one.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" and "));
-        return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + deed + ".";
     }
 
     private static String effect(FaultType fault) {

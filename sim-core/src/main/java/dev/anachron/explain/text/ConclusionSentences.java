@@ -89,8 +89,7 @@ record ConclusionSentences(Notation say) {
                             ? "a stale read: "
                             : "an answer that ignored an earlier change: ")
                     + say.change(stale.change()) + " had been "
-                    + (stale.acknowledged() ? "acknowledged " : "committed ")
-                    + SimTime.length(operation.invokedNanos() - stale.sinceNanos())
+                    + (stale.acknowledged() ? "acknowledged" : "committed")
                     + " before the " + (operation.isRead() ? "read" : "operation") + " began.";
         } else if (conclusion instanceof Conclusion.WentBack back) {
             return client + wentBack(back, operation, back.before()) + ".";

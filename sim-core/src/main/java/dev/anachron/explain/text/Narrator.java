@@ -86,6 +86,11 @@ public final class Narrator {
         return new CauseSentences(this, story, blamed).wordings();
     }
 
+    /** Whether those wordings say what a fault did. */
+    public boolean causesNameFault(Claims story, Predicate<FaultType> blamed) {
+        return new CauseSentences(this, story, blamed).nameFault();
+    }
+
     /** A part of a critical path, beginning with its length. */
     public String part(CriticalPaths.Part part) {
         return new OutageSentences(notation).part(part);

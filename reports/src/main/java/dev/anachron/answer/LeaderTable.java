@@ -1,0 +1,78 @@
+package dev.anachron.answer;
+
+import dev.anachron.answer.Table.Cell;
+import dev.anachron.base.Digits;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.RoleSpan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which node led when. A run without requests has nothing else to show. */
+record LeaderTable(Report report) {
+    /** The table has about this many rows, which the variants share. */
+    private static final int ROWS = 15;
+
+    private record Event(long atNanos, String text) {}
+
+    Table table() {
+        int each = Math.max(2, ROWS / Math.max(1, report.variants().size()));
+        List<List<Cell>> rows = new ArrayList<>();
+        for (Judged judged : report.variants()) {
+            List<Event> events = judged.dossier().parts().stream()
+                    .filter(part -> judged.run().history().operations().isEmpty())
+                    .flatMap(LeaderTable::events)
+                    .sorted(Comparator.comparingLong(Event::atNanos))
+                    .toList();
+            Cell name = RunTable.name(judged, report);
+            int shown = events.size() > each ? each - 1 : events.size();
+            events.subList(0, shown)
+                    .forEach(one -> rows.add(List.of(
+                            name, Cell.of(SimTime.moment(one.atNanos)), Cell.of(one.text))));
+            if (shown < events.size()) {
+                rows.add(List.of(
+                        name,
+                        Cell.EMPTY,
+                        Cell.of(Digits.grouped(events.size() - shown)
+                                + " more elections followed.")));
+            }
+        }
+        return Table.ofWords(rows, "variant", "at", "leadership");
+    }
+
+    private static Stream<Event> events(Dossier part) {
+        List<RoleSpan> leaders = part.timeline().leaderships();
+        Map<Long, List<RoleSpan>> unwon = part.timeline().roles().stream()
+                .filter(one -> one.role().kind() == RoleKind.CANDIDATE)
+                .collect(Collectors.groupingBy(RoleSpan::epoch, TreeMap::new, Collectors.toList()));
+        leaders.forEach(one -> unwon.remove(one.epoch()));
+        String era = Roles.era(part.trace());
+        return Stream.concat(
+                leaders.stream()
+                        .map(one -> new Event(
+                                one.fromNanos(),
+                                one.node() + " became " + Roles.told(one.role()) + ".")),
+                unwon.values().stream().map(candidates -> withoutWinner(candidates, era)));
+    }
+
+    private static Event withoutWinner(List<RoleSpan> candidates, String era) {
+        List<NodeId> nodes = candidates.stream().map(RoleSpan::node).distinct().toList();
+        RoleSpan first = candidates.get(0);
+        return new Event(
+                first.fromNanos(),
+                NodeId.list(nodes)
+                        + (nodes.size() > 1 ? " split the vote in " : " won no majority in ") + era
+                        + " " + first.epoch() + ".");
+    }
+}

@@ -1,0 +1,119 @@
+package dev.anachron.answer;
+
+import dev.anachron.answer.Table.Cell;
+import dev.anachron.answer.Table.Column;
+import dev.anachron.check.Measures;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.check.words.MeasureSentences;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.LongestOutage;
+import dev.anachron.report.Report;
+import dev.anachron.report.Subjects;
+import dev.anachron.report.VariantSummary;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The numbers of each variant that the rows of its requests do not show.
+ *
+ * @param complete whether to add those that follow from these rows
+ */
+record NumberColumns(Report report, boolean complete) {
+    private static final Pattern LATENCY_OF_ROW =
+            Pattern.compile("latency\\.(read|write)\\.(sent\\.)?(p50|p99|max)");
+
+    void addTo(OutcomeTable table) {
+        Stream.concat(
+                        Stream.of(
+                                        "availability",
+                                        "ok-fraction",
+                                        Subjects.OUTAGE,
+                                        "longest-wait",
+                                        "lost-writes",
+                                        LeaderChanges.NAME,
+                                        "aborts")
+                                .filter(name -> report.variants().stream()
+                                        .anyMatch(one -> applies(name, one))),
+                        report.variants().stream().flatMap(this::asked))
+                .distinct()
+                .forEach(name -> table.add(
+                        Column.number(MeasureWords.label(name)),
+                        report.variants().stream().map(one -> cell(one, name)).toList()));
+    }
+
+    private static Cell cell(Judged judged, String name) {
+        String text = Stream.concat(
+                        Measures.BESIDE_AVAILABILITY.stream(), Stream.of(new LeaderChanges()))
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .map(one -> MeasureSentences.amount(
+                        name, one.measurement(judged.dossier()), one.unit()))
+                .orElseGet(() -> Findings.text(judged, name));
+        return new Cell(text, isHarm(name, Findings.number(judged, name)));
+    }
+
+    static boolean isHarm(String measure, double value) {
+        return (MeasureWords.countsErrors(measure) || MeasureWords.isOfStaleness(measure))
+                && Math.abs(value) > 0;
+    }
+
+    private boolean applies(String measure, Judged judged) {
+        double value = Findings.number(judged, measure);
+        boolean served = !Double.isNaN(Findings.number(judged, "availability"))
+                && !LongestOutage.queuesForLocks(judged);
+        return switch (measure) {
+            case "availability" -> served;
+            case Subjects.OUTAGE -> served && value > 0;
+            case "lost-writes" -> value > 0 || (value == 0 && Harm.isKept(judged, "durability"));
+            case LeaderChanges.NAME ->
+                Findings.number(judged, "elections")
+                        > (judged.run().faults().isEmpty()
+                                ? judged.dossier().parts().size()
+                                : 0);
+            case "aborts" -> value > 0;
+            default -> served && complete;
+        };
+    }
+
+    /** The measures that the question or the main violation is about. */
+    private Stream<String> asked(Judged judged) {
+        VariantSummary shown = report.summary().variant(judged);
+        return Stream.concat(
+                        Stream.of(shown.subject()),
+                        shown.violations().stream().limit(1).map(Finding::checker))
+                .filter(name -> Findings.measured(judged, name).isPresent()
+                        && (complete || !isInRequests(name, shown)))
+                .map(name -> name.equals("elections") ? LeaderChanges.NAME : name);
+    }
+
+    /** A number over several groups of clients is in none of their rows. */
+    private static boolean isInRequests(String measure, VariantSummary shown) {
+        String whole = SelectedMeasure.wholeOf(measure);
+        String clients = SelectedMeasure.clientsOf(measure);
+        Matcher latency = LATENCY_OF_ROW.matcher(whole);
+        boolean reads = !latency.matches() || latency.group(1).equals("read");
+        List<RequestAccount> rows = shown.groups().stream()
+                .filter(group -> clients.isEmpty() || group.name().equals(clients))
+                .flatMap(group -> group.requests().stream())
+                .filter(one -> (one.kind() == OperationKind.READ) == reads)
+                .toList();
+        return switch (whole) {
+            case "stale-reads", "staleness.max" -> !rows.isEmpty();
+            case "stale-share" -> rows.size() == 1;
+            default ->
+                latency.matches()
+                        && rows.size() == 1
+                        && (rows.get(0).sent().hasP99() || !latency.group(3).equals("p99"));
+        };
+    }
+}

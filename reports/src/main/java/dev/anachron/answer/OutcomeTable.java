@@ -1,0 +1,73 @@
+package dev.anachron.answer;
+
+import dev.anachron.answer.Table.Cell;
+import dev.anachron.answer.Table.Column;
+import dev.anachron.report.Texts;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One row for each variant or setting. What is equal in all rows leaves the table, and becomes a sentence. */
+final class OutcomeTable {
+    private final Map<Column, List<Cell>> differing = new LinkedHashMap<>();
+    private final Map<Column, Cell> equal = new LinkedHashMap<>();
+    private final List<Column> nameColumns;
+    private final List<List<Cell>> names;
+
+    /** @param names the first cells of each row */
+    OutcomeTable(List<Column> nameColumns, List<List<Cell>> names) {
+        this.nameColumns = nameColumns;
+        this.names = names;
+    }
+
+    void add(Column column, List<Cell> cells) {
+        if (cells.stream().distinct().count() > 1) {
+            differing.put(column, cells);
+        } else if (!cells.isEmpty() && !cells.get(0).text().isEmpty()) {
+            equal.put(column, cells.get(0));
+        }
+    }
+
+    Table table() {
+        return Table.of(
+                Stream.concat(nameColumns.stream(), differing.keySet().stream()).toList(),
+                IntStream.range(0, differing.isEmpty() ? 0 : names.size())
+                        .mapToObj(row -> Stream.concat(
+                                        names.get(row).stream(),
+                                        differing.values().stream().map(cells -> cells.get(row)))
+                                .toList())
+                        .toList());
+    }
+
+    /** @param plural what the rows are, such as {@code variants} */
+    RunTable.Common common(String plural) {
+        return new RunTable.Common(Stream.of(line(plural, true), line(plural, false))
+                .filter(line -> !line.isEmpty())
+                .toList());
+    }
+
+    /** Words and numbers have a line each. */
+    private List<Cell> line(String plural, boolean words) {
+        List<Cell> line = new ArrayList<>();
+        equal.forEach((column, cell) -> {
+            if ((column.kind() == Table.Kind.WORDS) == words) {
+                String colon = words && !cell.harm() ? ": " : " ";
+                String text = column.heading() + colon + cell.text();
+                boolean beginsSentence = line.isEmpty() ? names.size() == 1 : words;
+                line.add(Cell.of(
+                        !line.isEmpty()
+                                ? words ? ". " : ", "
+                                : beginsSentence ? "" : "All " + plural + ": "));
+                line.add(new Cell(beginsSentence ? Texts.capital(text) : text, cell.harm()));
+            }
+        });
+        if (!line.isEmpty()) {
+            line.add(Cell.of("."));
+        }
+        return line;
+    }
+}
