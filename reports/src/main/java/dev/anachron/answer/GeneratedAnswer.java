@@ -1,5 +1,7 @@
 package dev.anachron.answer;
 
+import dev.anachron.base.Enumerations;
+
 import dev.anachron.answer.Answer.Part;
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Verdict.Status;
@@ -105,20 +107,22 @@ final class GeneratedAnswer {
         Narrator narrator = new Narrator(main.dossier());
         RerunSentences reruns = new RerunSentences(main, finding);
         List<String> wordings = narrator.causes(story, reruns::mayBlame).toList();
-        Optional<String> fault = reruns.decisiveFaults();
+        List<String> decisive = reruns.decisiveFaults();
+ Optional<String> fault = Optional.of(decisive).filter(names -> !names.isEmpty() && names.size() <= 2).map(names -> Enumerations.all(names) + ".");
+ String opening = decisive.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
         if (fault.isPresent() && !narrator.causesNameFault(story, reruns::mayBlame)) {
             // A rule, such as the period of gossip, would seem to explain an age that the fault
             // caused.
             wordings = wordings.stream()
                     .skip(story.has(Conclusion.Stale.class) ? Math.max(0, wordings.size() - 1) : 0)
-                    .map(one -> one + " " + fault.get())
+                    .map(one -> one + " " + opening + fault.get())
                     .toList();
         }
         String scope = scope(finding, reruns);
         return Stream.of(
                         new AnswerReasons(main, story, narrator).sentence().stream(),
                         wordings.stream(),
-                        fault.stream())
+                        fault.map(names -> scope.isEmpty() ? opening + names : names).stream())
                 .flatMap(some -> some)
                 .map(one -> scope + one);
     }

@@ -1,5 +1,7 @@
 package dev.anachron.answer;
 
+import dev.anachron.trace.FaultType;
+
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
@@ -24,7 +26,9 @@ record LeaderTable(Report report) {
     /** The table has about this many rows, which the variants share. */
     private static final int ROWS = 15;
 
-    private record Event(long atNanos, String text) {}
+    private static final List<FaultType> HARMLESS_TO_VOTES = List.of(FaultType.CRASH, FaultType.POWER_CUT, FaultType.PAUSE, FaultType.TIMEOUT, FaultType.FAILOVERS);
+
+ private record Event(long atNanos, String text) {}
 
     Table table() {
         int each = Math.max(2, ROWS / Math.max(1, report.variants().size()));
@@ -63,16 +67,21 @@ record LeaderTable(Report report) {
                         .map(one -> new Event(
                                 one.fromNanos(),
                                 one.node() + " became " + Roles.told(one.role()) + ".")),
-                unwon.values().stream().map(candidates -> withoutWinner(candidates, era)));
+                unwon.values().stream().map(candidates -> withoutWinner(candidates, era, part)));
     }
 
-    private static Event withoutWinner(List<RoleSpan> candidates, String era) {
+    private static Event withoutWinner(List<RoleSpan> candidates, String era, Dossier part) {
         List<NodeId> nodes = candidates.stream().map(RoleSpan::node).distinct().toList();
         RoleSpan first = candidates.get(0);
-        return new Event(
-                first.fromNanos(),
-                NodeId.list(nodes)
-                        + (nodes.size() > 1 ? " split the vote in " : " won no majority in ") + era
-                        + " " + first.epoch() + ".");
+        boolean split = nodes.size() > 1 && couldElect(part, first.fromNanos());
+        return new Event(first.fromNanos(), NodeId.list(nodes) + (split ? " split the vote in " : " won no majority in ") + era + " " + first.epoch() + ".");
+    }
+
+    /** Whether a majority was running, and no other fault can have kept the votes away. */
+    private static boolean couldElect(Dossier part, long atNanos) {
+        List<NodeId> nodes = part.shard().nodes();
+        return 2 * nodes.stream().filter(node -> part.timeline().stop(node, atNanos) == null).count() > nodes.size()
+                && part.timeline().faults().stream().filter(fault -> fault.contains(atNanos))
+                        .allMatch(fault -> HARMLESS_TO_VOTES.contains(fault.began().description().type()));
     }
 }

@@ -43,15 +43,9 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                         .anyMatch(one -> one.description().type() == type);
     }
 
-    /** Names the one or two faults without which the run was clearly better. */
-    public Optional<String> decisiveFaults() {
-        List<String> names = faults(this::helps).stream().map(this::name).toList();
-        return names.isEmpty() || names.size() > 2
-                ? Optional.empty()
-                : Optional.of((names.size() == 1
-                                ? "The decisive fault was "
-                                : "The decisive faults were ")
-                        + Enumerations.all(names) + ".");
+    /** Names the faults without each of which the run was clearly better. */
+    public List<String> decisiveFaults() {
+        return faults(this::helps).stream().map(this::name).toList();
     }
 
     /** Whether the harm vanishes altogether without one of the faults. */

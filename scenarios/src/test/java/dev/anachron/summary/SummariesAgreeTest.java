@@ -1,5 +1,15 @@
 package dev.anachron.summary;
 
+import dev.anachron.cli.terminal.Terminal;
+
+import java.io.PrintWriter;
+
+import dev.anachron.cli.run.ShortTranscript;
+
+import java.io.StringWriter;
+
+import dev.anachron.answer.Table;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
@@ -80,21 +90,36 @@ class SummariesAgreeTest {
         assertThat(page.shown().row().name()).isEqualTo(report.main().variant().name());
         assertThat(ReportPage.body(page)).doesNotContain("Infinity", "NaN");
         for (int i = 0; i < blamed.size(); i++) {
-            checkMainViolation(blamed.get(i), page.table());
+            checkMainViolation(blamed.get(i), page.table(), RunTable.of(report, true));
             checkLowerBound(blamed.get(i), page.variants().get(i), page.table());
         }
-        if (generated) {
+        checkTerminal(report, page.table());
+ if (generated) {
             checkAnswer(report);
         }
     }
 
-    private static void checkMainViolation(Judged judged, RunTable table) {
-        judged.mostTelling().ifPresent(first -> {
+    /** No line is too wide, and every number and word of the table is printed whole. */
+    private static void checkTerminal(Report report, RunTable table) {
+        StringWriter out = new StringWriter();
+        ShortTranscript transcript = new ShortTranscript(new Terminal(new PrintWriter(out), new PrintWriter(out), false), report);
+        transcript.print(false);
+        transcript.printAnswer();
+        assertThat(out.toString().lines()).allMatch(line -> line.length() <= 80);
+        for (Table part : table.parts()) {
+            for (List<String> row : part.rows()) {
+                for (int i = 0; i < row.size(); i++) {
+                    assertThat(out.toString()).contains(row.get(i).split(part.kind(i) == Table.Kind.WORDS ? " " : "\n", -1));
+                }
+            }
+        }
+    }
+
+    private static void checkMainViolation(Judged judged, RunTable table, RunTable details) { judged.mostTelling().ifPresent(first -> {
             if (judged.findings().contains(first)) {
-                assertThat(cell(table, judged, "promises").orElseThrow())
-                        .matches("broke " + first.checker() + "([ ,].*)?");
+                assertThat(cell(table, judged, "broke").orElseThrow()).matches( first.checker() + "([ ,].*)?");
             } else {
-                assertThat(cell(table, judged, MeasureWords.label(first.checker())))
+                assertThat(cell(details, judged, MeasureWords.label(first.checker().replace("elections", "leader-changes"))))
                         .isPresent();
             }
         });
@@ -141,7 +166,8 @@ class SummariesAgreeTest {
                 .flatMap(part -> part.rows().stream()
                         .filter(row -> !part.headings().contains("variant")
                                 || row.get(0).equals(judged.variant().name()))
-                        .map(row -> row.get(part.headings().indexOf(heading))))
-                .findFirst();
+                        .map(row -> row.get(part.headings().indexOf(heading)))) .findFirst()
+ .or(() -> table.common().lines().stream().flatMap(List::stream).map(Table.Cell::text)
+ .filter(text -> text.regionMatches(true, 0, heading + " ", 0, heading.length() + 1)).map(text -> text.substring(heading.length() + 1)).findFirst());
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.cli.option;
 
+import dev.anachron.load.document.ScenarioName;
+
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
@@ -49,6 +51,7 @@ public final class ScenarioArguments {
     public List<String> sets = new ArrayList<>();
 
     private List<String> notices = List.of();
+ private String title = "";
 
     public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
         return load(new Library().find(scenario));
@@ -60,6 +63,7 @@ public final class ScenarioArguments {
             loaded = ScenarioLoader.load(source, overrides());
         }
         notices = loaded.notices();
+ title = ScenarioName.asWritten(source, loaded.scenario().name());
         return loaded;
     }
 
@@ -78,7 +82,7 @@ public final class ScenarioArguments {
 
     /** The headline of the scenario that was loaded. */
     public Headline headline(Terminal terminal, boolean heading) {
-        return new Headline(terminal, heading, sets, notices);
+        return new Headline(terminal, heading, title, sets, notices);
     }
 
     private Overrides overrides() {

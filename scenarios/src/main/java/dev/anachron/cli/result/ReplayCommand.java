@@ -46,7 +46,7 @@ public final class ReplayCommand extends Subcommand {
             Report report = Runs.report(
                     loaded.scenario(),
                     Runs.Simulator.keeping(stores),
-                    new Headline(terminal(), true, List.of(), loaded.notices()),
+                    new Headline(terminal(), true, "", List.of(), loaded.notices()),
                     UnaryOperator.identity(),
                     Shell.found(stored.folder()));
             List<Regression.Compared> compared = Regression.of(stored, report.variants());

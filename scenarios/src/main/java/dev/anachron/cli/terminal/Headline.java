@@ -1,5 +1,7 @@
 package dev.anachron.cli.terminal;
 
+import dev.anachron.base.ControlCharacters;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Simulated;
@@ -16,7 +18,8 @@ import java.util.function.Supplier;
 public final class Headline implements Progress {
     private final Terminal terminal;
     private final boolean heading;
-    private final List<String> sets;
+    private final String title;
+ private final List<String> sets;
     private final List<String> notices;
     private final ProgressLine line;
 
@@ -24,20 +27,22 @@ public final class Headline implements Progress {
      * Prepares the output.
      *
      * @param heading if false, only the progress is shown
+     * @param title the scenario's name as its author wrote it; empty for the name of its folder
      * @param sets the changes of {@code --set}
      * @param notices those of the loader
      */
-    public Headline(Terminal terminal, boolean heading, List<String> sets, List<String> notices) {
+    public Headline(Terminal terminal, boolean heading, String title, List<String> sets, List<String> notices) {
         this.terminal = terminal;
         this.heading = heading;
-        this.sets = sets;
+        this.title = title;
+ this.sets = sets;
         this.notices = notices;
         this.line = new ProgressLine(terminal);
     }
 
     /** A headline without changes. */
     public Headline(Terminal terminal, boolean heading) {
-        this(terminal, heading, List.of(), List.of());
+        this(terminal, heading, "", List.of(), List.of());
     }
 
     @Override
@@ -49,8 +54,7 @@ public final class Headline implements Progress {
                         .sum(),
                 terminal);
         if (heading) {
-            terminal.out()
-                    .println(terminal.bold(scenario.name()) + " · seed " + scenario.seed()
+            Layout.wrapping(terminal).line(terminal.bold(title.isEmpty() ? scenario.name() : ControlCharacters.escaped(title)) + " · seed " + scenario.seed()
                             + " · Anachron " + Version.number());
             if (!sets.isEmpty()) {
                 Layout.wrapping(terminal).line("with " + String.join(", ", sets));

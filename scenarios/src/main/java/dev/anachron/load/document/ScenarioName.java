@@ -1,5 +1,13 @@
 package dev.anachron.load.document;
 
+import dev.anachron.load.yaml.TreeParser;
+
+import dev.anachron.load.yaml.Problems;
+
+import dev.anachron.load.Source;
+
+import dev.anachron.load.yaml.Tree;
+
 import dev.anachron.load.yaml.Names;
 
 import java.util.List;
@@ -19,9 +27,13 @@ public final class ScenarioName {
 
     /** The safe name of a file, without its folder and extension. */
     public static String ofFile(String path) {
+ return safe(baseName(path));
+ }
+
+ private static String baseName(String path) {
         String file = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
         int dot = file.lastIndexOf('.');
-        return safe(dot > 0 ? file.substring(0, dot) : file);
+        return dot > 0 ? file.substring(0, dot) : file;
     }
 
     /** {@code Uebung-3} for {@code Übung 3}. A safe name stays as it is. */
@@ -47,6 +59,14 @@ public final class ScenarioName {
                         : trimmed(name.substring(0, Math.min(name.length(), LONGEST))))
                 + "-"
                 + Integer.toString(written.hashCode() & Integer.MAX_VALUE, Character.MAX_RADIX);
+    }
+
+    /** The name in a scenario's text or of its file, if it is the one behind this safe name. */
+    public static String asWritten(Source source, String safeName) {
+        Tree root = TreeParser.parse(source, new Problems());
+        String written = root instanceof Tree.Mapping mapping ? Tree.textOf(mapping.value("name")).strip() : "";
+        String name = written.isEmpty() ? baseName(source.name()) : written;
+        return safe(name).equals(safeName) ? name : safeName;
     }
 
     private static String trimmed(String name) {

@@ -1,0 +1,92 @@
+package dev.anachron.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+
+import dev.anachron.check.words.MeasureWords;
+
+import dev.anachron.check.Measures;
+
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Tag;
+
+import dev.anachron.lab.Anachron;
+
+/** A run says each thing once, and gives a cause only for the read or wait that it names. */
+@Tag("slow")
+class ShortOutputTest {
+    private static final String CASES = "src/test/resources/dev/anachron/summary/";
+
+    @TempDir
+    private Path folder;
+
+    private Ran run(String scenario) {
+        return Ran.of("run", scenario, "--no-report", "--out", folder.resolve("out").toString());
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            wide-and-repeated         | All variants: lost writes 0, leader changes 1.              | longest wait
+            first-election-counted    | leader changes 0                                            | elections
+            back-in-time-unnamed      | Also, a read went back in time.                             | 998 ms
+            wrong-clock               | The clock of n2 was 500 ms behind.                          | was 0 ms behind
+            fault-unnamed             | n3 was cut off, and lacked the write.                       | The oldest answer
+            cause-of-another-read     | by up to 2.1 s. Cause of the oldest: the partition          | every 100 ms
+            symptom-as-cause          | The decisive fault was the partition                        | again and again
+            not-read-only             | 54.4 %                                                      | read-only
+            advice-against-the-remedy | a client missed its own write                               | 'routing: roaming'
+            count-and-cause           | Cause of the oldest: n3 was cut off                         | success rate
+            restart-outlier           | The decisive fault was the crash at 200.000 s               | got messages late
+            retry-timer               | No node led for                                             | retry timer
+            three-latencies-one-name  | The p99 latency of sent and skipped writes was 394 ms       | p99 write latency
+            who-wins                  | n2 and n3 split the vote in term 2.                         | elections
+            who-wins                  | n3 became leader in term 2.                                 | requests
+            broken-bound              | In ‘estimate’, 211 of 354 reads were stale, by up to 3.6 s. | In ‘base’
+            kept-by-luck              | Kept in this run: linearizable.                             | sequential
+            kept-by-luck              | could not keep their rate                                   | Outage
+            region-target             | 'us' is a region; expected region:us                        | unknown target
+            """)
+    void aCaseSaysWhatIsTrueAndNoMore(String name, String said, String unsaid) {
+        Ran ran = run(CASES + name + ".yaml");
+        assertThat((ran.out() + ran.err()).replaceAll("\\s+", " ")).contains(said).doesNotContain(unsaid);
+    }
+
+    @Test
+    void theFirstRunsAreShort() throws IOException {
+        int pathsOfTheReport = 3;
+        String example = Files.readString(Path.of("../README.md")).split("```yaml\n", -1)[1].split("```", -1)[0];
+        assertThat(run(Files.writeString(folder.resolve("dethroned-leader.yaml"), example).toString()).out().lines())
+                .hasSizeBetween(20, 32 - pathsOfTheReport);
+        assertThat(run("dethroned-leader").out().lines()).hasSizeBetween(40, 55 - pathsOfTheReport);
+    }
+
+    @Test
+    void aNameIsPrintedInItsOwnScript() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.yaml"), "{ name: Кворум, duration: 1s, cluster: { protocol: raft, nodes: 3 } }");
+        assertThat(run(file.toString()).out()).startsWith("Кворум · seed 1");
+    }
+
+    @Test
+    void noTwoMeasuresShareALabel() {
+        assertThat(Measures.ALL.stream().map(one -> MeasureWords.label(one.name()))).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aTestInJavaCanNameASystem() {
+        Anachron.cluster("etcd", 3).clients(1, "register", "20/s").assertHolds("linearizable");
+    }
+}
