@@ -64,7 +64,7 @@ class ChartTitlesTest {
     void anotherFindingLeavesTheNameOfTheChart() throws Exception {
         Figure figure = latency(report("two-of-five.yaml"));
 
-        assertThat(figure.title()).isEqualTo("Latency over time · base");
+        assertThat(figure.title()).isEqualTo("Latency over time");
         assertThat(figure.subtitle()).endsWith(", of which 3 timed out.");
         assertThat(figure.caption("Marks."))
                 .startsWith("Waiting clients never sent")

@@ -2,22 +2,30 @@ package dev.anachron.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.page.PageView;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Overview;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Palette;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
 import dev.anachron.picture.view.chart.staleness.StalenessComparison;
+import dev.anachron.picture.view.chart.throughput.ThroughputChart;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
+import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
@@ -29,6 +37,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The charts over time show who was slow or stale, and when. */
 @Tag("slow")
@@ -60,7 +70,7 @@ class OverviewTest {
         assertThat(chart.legend())
                 .extracting(Series::name)
                 .contains("strong: read", "bounded: read");
-        assertThat(chart.title()).isEqualTo("Latency over time · base");
+        assertThat(chart.title()).isEqualTo("Latency over time");
     }
 
     @Test
@@ -98,14 +108,146 @@ class OverviewTest {
     }
 
     @Test
-    void aDenseChartHasPercentilesAndKeepsItsSlowMarks() throws Exception {
+    void aDenseChartKeepsItsSlowMarks() throws Exception {
         Figure chart = new LatencyChart().draw(report("overview/long").main());
-        assertThat(chart.legend())
-                .extracting(Series::name)
-                .contains("reader: read median", "reader: read p99");
+        assertThat(chart.legend()).allMatch(Series.Points.class::isInstance);
         assertThat(points(chart, "reader: read"))
-                .hasSizeLessThan(200)
                 .anyMatch(at -> at.y() > 100 && Math.abs(at.x() - 200) < 1);
+    }
+
+    @Test
+    void denseReadsAreDrawnLikeSparseWrites() throws Exception {
+        Judged run = report("overview/dense-reads").main();
+        Figure chart = new LatencyChart().draw(run);
+        assertThat(RequestAccount.of(run.dossier(), true, "").answered()).hasSizeGreaterThan(2000);
+        for (RequestAccount kind : RequestAccount.of(run.dossier())) {
+            List<Series.Vertex> marks = points(chart, kind.kind().noun());
+            assertThat(kind.answered())
+                    .filteredOn(one -> one.latencyNanos() > 100e6)
+                    .isNotEmpty()
+                    .allMatch(one -> marks.stream()
+                            .anyMatch(at -> Math.abs(at.x() - one.invokedNanos() / 1e9) < 0.2
+                                    && Math.abs(at.y() * 1e6 / one.latencyNanos() - 1) < 0.05));
+        }
+    }
+
+    @Test
+    void lostWritesAreMarkedAndCounted() throws Exception {
+        Report report = report("overview/lost-writes");
+        Overview overview = OverviewChart.of(report);
+        String count = (long) report.variants().get(0).measure("lost-writes") + " lost writes";
+        assertThat(overview.columns()).extracting(Column::harm).containsExactly(count, "");
+        assertThat(points(
+                        overview.columns().get(0).figures().get(0),
+                        "write acknowledged, then lost"))
+                .hasSizeGreaterThan(10)
+                .allMatch(at -> at.x() > 1.9 && at.x() < 3);
+        assertThat(words(overview.drawing(""))).contains(count);
+        assertThat(OverviewChart.of(report("overview/lost-writes", "measure.from=4s"))
+                        .columns()
+                        .get(0)
+                        .harm())
+                .startsWith(count)
+                .endsWith("outside this time)");
+    }
+
+    @Test
+    void eachVariantHasItsVerdictAndOnlyVariantsAreNamedInTitles() throws Exception {
+        Report report = report("overview/own-writes");
+        assertThat(words(OverviewChart.of(report).drawing("")))
+                .containsSubsequence("broke read-your-writes", "kept read-your-writes in this run");
+        Judged base = report.variants().get(0);
+        assertThat(new ThroughputChart().drawAmong(base, report.variants()).text())
+                .contains("· base");
+        assertThat(Charts.of(base))
+                .noneMatch(chart -> chart.drawAmong(base, List.of(base)).text().contains("· base"));
+    }
+
+    @Test
+    void aHealthyRunNamesItsRowsAndRaisesNoAlarm() throws Exception {
+        Report report = report("overview/healthy-read");
+        Overview overview = OverviewChart.of(report);
+        for (Drawing one : List.of(
+                overview.drawing(""),
+                overview.untitled().drawing(""),
+                overview.stacked().get(0))) {
+            assertThat(words(one))
+                    .contains("latency", "all 45 answered", "staleness", "sent at (s)");
+        }
+        assertThat(overview.columns().get(0).figures())
+                .flatMap(Figure::legend)
+                .map(one -> Palette.rgb(one.role()))
+                .doesNotHaveDuplicates();
+        Drawing why = why(report);
+        assertThat(words(why)).contains("this read took 7 ms");
+        assertThat(Svg.render(why)).doesNotContain(Palette.hex(Role.VIOLATION));
+    }
+
+    @Test
+    void anOpenClientHasAllItsAnswersAndItsTimeOutsAreCounted() throws Exception {
+        Report report = report("overview/open-client");
+        Drawing overview = OverviewChart.of(report).drawing("");
+        assertThat(words(overview)).contains("516 of 4,416 unanswered");
+        Mark.Plot plot = (Mark.Plot) overview.marks().stream()
+                .filter(Mark.Plot.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        assertThat(plot.yTicks().get(0).at())
+                .as("a tick below all marks")
+                .isEqualTo(plot.area().bottom());
+        Drawing why = why(report);
+        assertThat(words(why)).contains("api", "no answer for 1.22 s");
+        assertThat(why.marks())
+                .anyMatch(
+                        one -> one instanceof Mark.Lines ticks && ticks.lines().size() > 20);
+        assertThat(words(StoryDiagram.ofWholeRun(report.main().dossier()).wide()))
+                .anyMatch(one -> one.startsWith("outage for 3."))
+                .noneMatch(one -> one.startsWith("no answer"));
+    }
+
+    @Test
+    void aPureWriterJoinsTheOnlyReader() throws Exception {
+        assertThat(OverviewChart.of(report("overview/lagging-reader")).columns())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"measure.until=2s", "measure.from=2s"})
+    void thePictureCountsTheStaleReadsOfTheWindow(String window) throws Exception {
+        Report report = report("overview/lagging-reader", window);
+        assertThat(words(why(report)))
+                .contains("only measured answers")
+                .anyMatch(one -> one.startsWith((long) report.main().measure("stale-reads") + " "));
+    }
+
+    @Test
+    void captionsHaveTheOrderOfTheStory() throws Exception {
+        assertThat(why(report("overview/leader-pauses")).description())
+                .containsSubsequence("paused later", "n1 was paused");
+    }
+
+    @Test
+    void repeatedPausesAreLabelledWithOneDuration() throws Exception {
+        assertThat(words(why(report(
+                        "overview/leader-pauses",
+                        "faults.1.gc.on=follower",
+                        "faults.1.gc.pause=20ms"))))
+                .anyMatch(one -> one.endsWith("each for 20 ms"));
+    }
+
+    @Test
+    void noCurveCrossesAPanel() throws Exception {
+        assertThat(why(report("monotonic-reads")).marks())
+                .isNotEmpty()
+                .noneMatch(Mark.Curve.class::isInstance);
+    }
+
+    private static Drawing why(Report report) {
+        return PageView.of(report).shown().glance().drawing();
+    }
+
+    private static List<String> words(Drawing drawing) {
+        return drawing.texts().stream().map(text -> text.words()).toList();
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.anachron.picture.figure;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Role;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A picture as data, without its size and colours. Figures with equal content are equal.
@@ -86,9 +88,13 @@ public record Figure(
         return heading.alt();
     }
 
-    /** The series in the legend. */
+    /** The series in the legend. Those of one name and colour share a key. */
     public List<Series> legend() {
-        return series.stream().filter(one -> !one.name().isEmpty()).toList();
+        Map<List<Object>, Series> keys = new LinkedHashMap<>();
+        series.stream()
+                .filter(one -> !one.name().isEmpty())
+                .forEach(one -> keys.putIfAbsent(List.of(one.name(), one.role()), one));
+        return List.copyOf(keys.values());
     }
 
     /** The series with these names, and unnamed ones in their colours; all if no name matches. */

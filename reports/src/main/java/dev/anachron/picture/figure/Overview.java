@@ -15,7 +15,17 @@ public record Overview(String title, String note, List<Column> columns, boolean 
     public static final Overview NONE = new Overview("", "", List.of(), false);
 
     /** @param figures from top to bottom; their titles are their captions */
-    public record Column(String name, List<Figure> figures) {}
+    public record Column(String name, List<Figure> figures) {
+        /** The broken promise and the lost writes, which the first figure has as its notice. */
+        public String harm() {
+            return figures.get(0).heading().notice();
+        }
+
+        /** The verdict on a promise that did not break, which the first figure has as its subtitle. */
+        public String verdict() {
+            return figures.get(0).subtitle();
+        }
+    }
 
     /** The picture in the format of a slide, with the name of its run in a corner. */
     public Drawing drawing(String source) {

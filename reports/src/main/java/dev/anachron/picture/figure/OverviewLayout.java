@@ -10,6 +10,7 @@ import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Places the figures of an {@link Overview} under one title and one legend. */
 final class OverviewLayout {
@@ -30,6 +32,9 @@ final class OverviewLayout {
     private static final Lettering TITLE = Lettering.plain(21, true);
     private static final Lettering NAME = Lettering.plain(15, true);
     private static final Lettering BODY = Lettering.plain(13, false);
+
+    private static final Lettering ROW = Lettering.plain(13, true);
+    private static final Lettering HARM = Lettering.of(13, true, Role.VIOLATION);
 
     private final Overview overview;
     private final List<Column> columns;
@@ -47,7 +52,7 @@ final class OverviewLayout {
     Drawing drawing(String source) {
         double y = lines(overview.title(), TITLE, MARGIN, 4, width - 2 * MARGIN);
         y = legend(lines(overview.note(), BODY, MARGIN, y, width - 2 * MARGIN));
-        y = captions(Column::name, NAME, y + 2) + 4;
+        y = rowHeading(0, verdicts(captions(Column::name, NAME, y + 2)));
         y += columns.stream()
                 .mapToDouble(one -> new FaultLanes(one.figures().get(0), columnWidth).height())
                 .max()
@@ -61,22 +66,40 @@ final class OverviewLayout {
         double middle = Math.rint(y + upper * (bottom - y));
         row(0, y, middle, rows == 1);
         if (rows > 1) {
-            row(
-                    1,
-                    captions(one -> one.figures().get(1).title(), BODY, middle + 6) + 6,
-                    bottom,
-                    true);
+            row(1, rowHeading(1, middle + 10), bottom, true);
         }
-        canvas.text(Lettering.muted(13), Anchor.END, width - GAP, HEIGHT - 6, "time (s)");
+        canvas.text(Lettering.muted(13), Anchor.END, width - GAP, HEIGHT - 6, "sent at (s)");
         canvas.optionalText(Lettering.muted(12), Anchor.START, MARGIN, HEIGHT - 6, source);
         String alt = columns.stream()
-                .map(one -> (one.name() + " " + one.figures().get(rows - 1).title()).strip())
+                .map(one -> Stream.concat(
+                                Stream.of(one.name(), one.harm(), one.verdict()),
+                                one.figures().stream().map(Figure::title))
+                        .filter(words -> !words.isEmpty())
+                        .collect(Collectors.joining(", ")))
                 .collect(Collectors.joining("; ", "Latency and staleness over time. ", ""));
         return canvas.drawing(new Style.Classes("figure"), width, HEIGHT, overview.title(), alt);
     }
 
     private double left(int column) {
         return LEFT + column * (columnWidth + GAP);
+    }
+
+    /** Writes what each column broke, lost or kept, and returns where the longest ends. */
+    private double verdicts(double top) {
+        double bottom = top;
+        double room = columnWidth + GAP / 2;
+        for (int i = 0; i < columns.size(); i++) {
+            double y = lines(columns.get(i).harm(), HARM, left(i), top, room);
+            bottom = Math.max(bottom, lines(columns.get(i).verdict(), BODY, left(i), y, room));
+        }
+        return bottom;
+    }
+
+    /** Writes a row's name and captions, and returns where they end. The name has its line even without captions. */
+    private double rowHeading(int row, double top) {
+        double y = top + ROW.size() + 3;
+        canvas.text(ROW, Anchor.START, 4, y, row == 0 ? "latency" : "staleness");
+        return Math.max(y, captions(one -> one.figures().get(row).title(), BODY, top)) + 12;
     }
 
     /** Writes a text for each column, and returns where the longest ends. */
@@ -139,12 +162,6 @@ final class OverviewLayout {
                     plot.marks(),
                     null));
         }
-        canvas.text(
-                Lettering.plain(13, true),
-                Anchor.START,
-                4,
-                top - 10,
-                row == 0 ? "latency" : "staleness");
     }
 
     private static List<Tick> labelled(List<Tick> ticks, boolean shown, String unit) {

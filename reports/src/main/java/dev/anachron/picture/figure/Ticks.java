@@ -91,7 +91,11 @@ final class Ticks {
                 }
             }
         }
-        // An axis that ends at a round number has a tick there, above its highest mark.
+        // An axis has a tick at each end that is a round number, so that its marks lie between
+        // ticks.
+        if (digits.length == 1 && from == scaled(2, first)) {
+            values.add(0, from);
+        }
         if (digits.length == 1 && (to == scaled(2, last) || to == scaled(5, last))) {
             values.add(to);
         }

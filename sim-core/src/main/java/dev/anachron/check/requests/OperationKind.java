@@ -18,7 +18,7 @@ public enum OperationKind {
         this.noun = noun;
     }
 
-    static OperationKind of(Command command) {
+    public static OperationKind of(Command command) {
         if (command.locks()) {
             return LOCK;
         }

@@ -32,7 +32,7 @@ public interface Chart extends ChartKind {
 
     /** The chart of one of several variants, which may share its axes with theirs. */
     default Figure drawAmong(Judged judged, List<Judged> variants) {
-        return draw(judged);
+        return draw(TitleWords.namedAmong(judged, variants));
     }
 
     /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
@@ -46,7 +46,7 @@ public interface Chart extends ChartKind {
 
     /** The title with the name of the variant. */
     default String title(Judged judged) {
-        return title() + " · " + judged.variant().name();
+        return TitleWords.joined(title(), " · ", judged.variant().name());
     }
 
     /** The texts around a chart whose title is its finding. */

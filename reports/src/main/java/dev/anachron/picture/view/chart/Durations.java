@@ -28,7 +28,16 @@ public final class Durations {
         return least == 0
                 ? new Axis.Numbers(label, "ms", Scale.SYMLOG, -0.5, tickAbove(Math.max(1, top)))
                 : new Axis.Numbers(
-                        label, "ms", Scale.LOG, SimTime.toMillis(least) / 1.5, tickAbove(top));
+                        label, "ms", Scale.LOG, tickBelow(SimTime.toMillis(least)), tickAbove(top));
+    }
+
+    /** A start for a logarithmic axis. It is never a 5, whose label would displace that of the next power of ten. */
+    private static double tickBelow(double value) {
+        double most = value / 1.15;
+        int exponent = (int) Math.floor(StrictMath.log10(most));
+        double power = StrictMath.pow(10, Math.abs(exponent));
+        double tick = exponent < 0 ? 1 / power : power;
+        return 2 * tick <= most ? 2 * tick : tick;
     }
 
     /** An end for a logarithmic axis, so that a tick lies above the highest mark. */

@@ -1,14 +1,18 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.base.Enumerations;
+import dev.anachron.check.Verdict;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.client.ClientSettings;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Overview;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.view.chart.latency.LatencyMarks;
 import dev.anachron.picture.view.chart.staleness.StalenessMarks;
+import dev.anachron.report.Findings;
 import dev.anachron.report.GroupNumbers;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Setup;
@@ -58,7 +62,11 @@ public final class OverviewChart {
                         : groups;
         boolean merged =
                 groups.names().size() < GroupNumbers.groups(report.main()).size();
-        String note = (omitted.isEmpty()
+        // A verdict is about a whole run, so the column of one client group cannot have it.
+        boolean wholeRuns = all.size() == variants.size();
+        String verdict = wholeRuns ? "" : verdict(report.main());
+        String note = (verdict.isEmpty() ? "" : TitleWords.capitalised(verdict) + ". ")
+                + (omitted.isEmpty()
                         ? ""
                         : "Left out: " + Enumerations.first(2 * COLUMNS_AT_MOST, omitted) + ". ")
                 + (merged ? "Client groups are merged." : "");
@@ -68,19 +76,48 @@ public final class OverviewChart {
                         : report.scenario().question(),
                 note.strip(),
                 shown.stream()
-                        .map(one -> column(one, variants, coloured, LETTERS / shown.size()))
+                        .map(one -> column(
+                                one,
+                                variants,
+                                coloured,
+                                LETTERS / shown.size(),
+                                wholeRuns ? verdict(one.judged) : ""))
                         .toList(),
                 report.summary().variants().stream()
                         .allMatch(one -> !one.wrong() && one.violations().isEmpty()));
     }
 
+    private static String about(Judged judged) {
+        return judged.variant().setup().measuring().about();
+    }
+
+    /** What became of the promise that the question is about; empty if it is about none. */
+    private static String verdict(Judged judged) {
+        String promise = about(judged);
+        return Findings.named(judged, promise)
+                .map(finding -> switch (finding.status()) {
+                    case INVALID -> "broke " + promise;
+                    case UNKNOWN -> promise + " undecided";
+                    case VALID ->
+                        Harm.isKept(judged, promise)
+                                ? "kept " + promise + " in this run"
+                                : promise + " untested";
+                })
+                .orElse("");
+    }
+
     private static List<Choice> byGroup(Judged judged, ClientGroups groups) {
         Map<String, Setup.ClientPlan> members = GroupNumbers.firstMembers(judged);
+        List<Setup.ClientPlan> readers = members.entrySet().stream()
+                .filter(one ->
+                        RequestAccount.of(judged.dossier(), true, one.getKey()).offered() > 0)
+                .map(Map.Entry::getValue)
+                .toList();
         Map<Object, List<String>> alike = new LinkedHashMap<>();
         for (String name : groups.names()) {
             Setup.ClientPlan one = members.get(name);
             alike.computeIfAbsent(
-                            one == null ? name : List.of(one.settings().levels(), one.region()),
+                            one == null ? name : List.of(levels(one, readers), one.region()),
                             unused -> new ArrayList<>())
                     .add(name);
         }
@@ -90,12 +127,33 @@ public final class OverviewChart {
                 .toList();
     }
 
+    /** A pure writer has no staleness to show, so it joins the readers of its region if they share a column. */
+    private static ClientSettings.Levels levels(
+            Setup.ClientPlan client, List<Setup.ClientPlan> readers) {
+        List<ClientSettings.Levels> nearby = readers.stream()
+                .filter(one -> one.region().equals(client.region()))
+                .map(one -> one.settings().levels())
+                .distinct()
+                .toList();
+        return nearby.size() == 1 ? nearby.get(0) : client.settings().levels();
+    }
+
     private static Column column(
-            Choice choice, List<Judged> variants, ClientGroups groups, int letters) {
+            Choice choice,
+            List<Judged> variants,
+            ClientGroups groups,
+            int letters,
+            String verdict) {
+        boolean broke = Findings.is(choice.judged, about(choice.judged), Verdict.Status.INVALID);
         LatencyMarks latency = LatencyMarks.of(choice.judged, variants, groups);
         List<Figure.Band> faults = OverTime.bands(choice.judged, latency.x(), letters);
         List<Figure> figures = new ArrayList<>(List.of(new Figure(
-                new Figure.Heading("", "", "", ""),
+                new Figure.Heading(
+                        latency.caption(choice.groups),
+                        broke ? "" : verdict,
+                        "",
+                        TitleWords.joined(
+                                broke ? verdict : "", "; ", latency.losses(choice.groups))),
                 latency.x(),
                 latency.y(),
                 latency.series(choice.groups),

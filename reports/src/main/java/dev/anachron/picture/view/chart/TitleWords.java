@@ -4,6 +4,8 @@ import dev.anachron.base.Digits;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.report.Judged;
+import dev.anachron.scenario.Scenario;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,36 @@ public final class TitleWords {
     public static final int LONGEST_SUBTITLE = 90;
 
     private TitleWords() {}
+
+    /** The variant as titles name it: a scenario without variants needs no name for its only run. */
+    public static Judged namedAmong(Judged judged, List<Judged> variants) {
+        Scenario.Variant one = judged.variant();
+        if (variants.size() > 1 || !one.name().equals("base")) {
+            return judged;
+        }
+        Scenario.Variant unnamed = new Scenario.Variant(
+                "",
+                one.story(),
+                one.changes(),
+                one.setup(),
+                one.expectations(),
+                one.published(),
+                one.drawn(),
+                one.captions(),
+                one.departures(),
+                one.omissions());
+        return new Judged(
+                unnamed,
+                judged.run(),
+                judged.dossier(),
+                judged.findings(),
+                judged.measures(),
+                judged.expectations(),
+                judged.blame(),
+                judged.odds(),
+                judged.needs(),
+                judged.selected());
+    }
 
     /** {@code 3.6%}, {@code 38%}. */
     public static String percent(double percent) {

@@ -77,13 +77,20 @@ final class OutageArrows {
         TraceEvent.Sent sent = first.message();
         CriticalPaths.Part delay = first.delay();
         double x = Math.max(scale.left(), scale.x(sent.atNanos())) + SLANT;
-        List<NodeId> to = peers.stream().map(RollCall.Peer::node).toList();
+        List<NodeId> to = peers.stream().map(peer -> peer.node().owner()).toList();
         if (first.fate() == RollCall.Fate.LOST || first.fate() == RollCall.Fate.QUEUE_FULL) {
-            add(sent.from(), to, x, SLANT, Role.VIOLATION, false, sent.message().type() + ": lost");
+            add(
+                    sent.from().owner(),
+                    to,
+                    x,
+                    SLANT,
+                    Role.VIOLATION,
+                    false,
+                    sent.message().type() + ": lost");
         } else if (first.fate() == RollCall.Fate.ANSWER_LOST) {
             add(
                     first.node(),
-                    List.of(sent.from()),
+                    List.of(sent.from().owner()),
                     x,
                     SLANT,
                     Role.VIOLATION,
@@ -93,7 +100,7 @@ final class OutageArrows {
                 && first.isObstacle()
                 && delay.kind() == CriticalPaths.Kind.NETWORK) {
             add(
-                    sent.from(),
+                    sent.from().owner(),
                     to,
                     x,
                     2 * APART,

@@ -1,13 +1,18 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.check.measure.Deadline;
+import dev.anachron.check.requests.OperationKind;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.RollCall;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 import dev.anachron.picture.model.Role;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
@@ -19,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The bars in the lane of one node. One that is added earlier hides those that are added later. */
@@ -94,6 +100,38 @@ final class OutageBars {
             }
         }
         return lane.bars.values();
+    }
+
+    /** The bar of a client's wait. It says "no answer" only if neither a result nor a refusal came. */
+    static Bar ofWait(OutageScene scene, NodeId client, Interval time) {
+        String length = SimTime.length(time.nanos());
+        Optional<Operation> slow = new Claims(scene.story())
+                .first(OutageClaim.Outage.class)
+                .map(OutageClaim.Outage::slow);
+        String words = slow.map(one -> "this " + OperationKind.of(one.command()).noun() + " took ")
+                .orElseGet(() -> trouble(scene, client, time) + " for ");
+        boolean inTime = slow.isPresent() && time.nanos() < Deadline.nanos(client, scene.part());
+        return new Bar(
+                time.fromNanos(),
+                time.toNanos(),
+                inTime ? Role.READ : Role.VIOLATION,
+                List.of(words + length, length));
+    }
+
+    private static String trouble(OutageScene scene, NodeId client, Interval time) {
+        List<Operation> ended = scene.requests(client)
+                .filter(one -> one.returnedNanos() > time.fromNanos()
+                        && one.returnedNanos() < time.toNanos())
+                .toList();
+        if (ended.stream().anyMatch(Operation::ok)) {
+            return "outage";
+        }
+        long timeoutNanos = scene.part().load().client(client).timeoutNanos();
+        return ended.stream()
+                        .anyMatch(one ->
+                                one.outcome() == Outcome.FAIL && one.latencyNanos() < timeoutNanos)
+                ? "no success"
+                : "no answer";
     }
 
     /** Attempts in a row share a bar, which has room for words. */

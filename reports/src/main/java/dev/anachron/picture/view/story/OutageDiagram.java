@@ -2,9 +2,9 @@ package dev.anachron.picture.view.story;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.RollCall;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.layout.TimeScale;
@@ -176,12 +176,13 @@ final class OutageDiagram {
             OutageBars.of(scene, party).forEach(bar -> drawBar(bar, y));
             return;
         }
-        List<Segment> answers = scene.part().history().operations().stream()
-                .filter(one -> one.ok() && one.client().equals(party))
+        List<Segment> answers = scene.requests(party)
+                .filter(Operation::ok)
                 .map(one -> 3 * (int) (scale.x(one.returnedNanos()) / 3))
                 .filter(x -> x > scale.left() && x < scale.right() - 3)
                 .distinct()
-                .map(x -> new Segment(x, y - 7, x, y + 7))
+                // Ticks reach below the bars, which would otherwise hide them.
+                .map(x -> new Segment(x, y - 7, x, y + Math.min(BAR / 2 + 5, step / 2 + 1)))
                 .toList();
         if (!answers.isEmpty()) {
             canvas.add(new Mark.Lines(new Style.Paint(Role.WRITE, Pen.OUTLINE), answers));
@@ -195,14 +196,7 @@ final class OutageDiagram {
             }
         }
         for (Interval outage : scene.outages().getOrDefault(party, List.of())) {
-            String length = SimTime.length(outage.nanos());
-            drawBar(
-                    new OutageBars.Bar(
-                            outage.fromNanos(),
-                            outage.toNanos(),
-                            Role.VIOLATION,
-                            List.of("no answer for " + length, length)),
-                    y);
+            drawBar(OutageBars.ofWait(scene, party, outage), y);
         }
     }
 
@@ -217,7 +211,8 @@ final class OutageDiagram {
                                 strike.toNanos(),
                                 Role.FAULT,
                                 List.of(
-                                        "network cut between " + peer.message().from()
+                                        "network cut between "
+                                                + peer.message().from().owner()
                                                 + " and the nodes below",
                                         "network cut")),
                         cutY));

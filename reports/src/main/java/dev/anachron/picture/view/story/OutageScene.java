@@ -19,6 +19,7 @@ import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * What the picture of an outage, of elections or of a whole run shows.
  *
  * @param part the shard that the story is about
- * @param outages the clients with a lane, and the times in which they got no answer
+ * @param outages the clients with a lane, and the times in which they waited
  */
 record OutageScene(
         Dossier part,
@@ -76,24 +77,55 @@ record OutageScene(
                         .orElse(0)))
                 .limit(CLIENTS_AT_MOST)
                 .forEach(own -> outages.put(own.getKey(), Interval.union(own.getValue())));
+        Interval whole = new Interval(0, Math.max(1, run.endNanos()));
+        Interval measured = whole.within(run.load().measuring().givenWindow());
         return new OutageScene(
-                run, List.of(), new Interval(0, Math.max(1, run.endNanos())), outages, List.of());
+                run, List.of(), measured.nanos() > 0 ? measured : whole, outages, List.of());
     }
 
     private static List<Episode> episodes(
             List<OutageClaim.Stretch> stretches, Claims story, Dossier run) {
-        return stretches.stream()
-                .sorted(Comparator.comparingLong(one -> one.time().fromNanos()))
-                .map(one -> new Episode(
-                        one.time(),
-                        drawn(one.claims()),
-                        new Narrator(run)
-                                .paragraph(Stream.<Claim>concat(
-                                                one.claims().stream().limit(1),
-                                                story.all(OutageClaim.Candidacies.class)
-                                                        .filter(bids -> stretches.size() == 1))
-                                        .toList())))
+        List<Claim> bids = story.all(OutageClaim.Candidacies.class)
+                .filter(one -> stretches.size() == 1)
+                .map(Claim.class::cast)
                 .toList();
+        List<OutageClaim.Stretch> sorted = stretches.stream()
+                .sorted(Comparator.comparingLong(one -> one.time().fromNanos()))
+                .toList();
+        List<Episode> episodes = new ArrayList<>();
+        int first = 0;
+        for (int end = 1; end <= sorted.size(); end++) {
+            List<OutageClaim.Stretch> some = sorted.subList(first, end);
+            long toldNanos = sentences(some).mapToLong(Claim::atNanos).max().orElse(0);
+            // Stretches share a number if the story tells a later one first.
+            if (sentences(sorted.subList(end, sorted.size()))
+                    .allMatch(later -> later.atNanos() >= toldNanos)) {
+                episodes.add(new Episode(
+                        new Interval(
+                                sorted.get(first).time().fromNanos(),
+                                sorted.get(end - 1).time().toNanos()),
+                        some.stream()
+                                .flatMap(one -> drawn(one.claims()).stream())
+                                .toList(),
+                        new Narrator(run)
+                                .paragraph(Stream.concat(sentences(some), bids.stream())
+                                        .toList())));
+                first = end;
+            }
+        }
+        return episodes;
+    }
+
+    /** The most telling claim of each stretch, in the order of the story. */
+    private static Stream<Claim> sentences(List<OutageClaim.Stretch> stretches) {
+        return stretches.stream()
+                .map(one -> one.claims().get(0))
+                .sorted(Comparator.comparingLong(Claim::atNanos));
+    }
+
+    /** The requests of a client, on all its connections. */
+    Stream<Operation> requests(NodeId client) {
+        return part.byClient().getOrDefault(client, List.of()).stream();
     }
 
     /** Without a timer on the critical path, no one waited for a lost message, so none is drawn. */
@@ -218,17 +250,19 @@ record OutageScene(
     private static Map<NodeId, List<Interval>> clients(OutageClaim.Outage outage, Dossier part) {
         Interval time = new Interval(outage.fromNanos(), outage.atNanos());
         Map<NodeId, List<Interval>> clients =
-                new LinkedHashMap<>(Map.of(outage.client(), List.of(time)));
+                new LinkedHashMap<>(Map.of(outage.client().owner(), List.of(time)));
         answeredInTheMiddle(time, part)
+                .map(one -> one.client().owner())
+                .filter(client -> !clients.containsKey(client))
                 .findFirst()
-                .ifPresent(one -> clients.putIfAbsent(one.client(), List.of()));
+                .ifPresent(client -> clients.put(client, List.of()));
         return clients;
     }
 
     private boolean isServedBy(List<NodeId> nodes, NodeId client) {
         return List.of().equals(outages.get(client))
                 && answeredInTheMiddle(time, part)
-                        .filter(one -> one.client().equals(client))
+                        .filter(one -> one.client().owner().equals(client))
                         .limit(1)
                         .anyMatch(one -> nodes.contains(one.servedBy()));
     }

@@ -94,7 +94,10 @@ final class FaultLabels {
     static String text(Film film, Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
         return name(film, fault)
-                + (length == 0 || fault.type() == FaultType.DELAY || fault.type() == FaultType.CLOCK
+                + (length == 0
+                                || fault.type() == FaultType.DELAY
+                                || fault.type() == FaultType.CLOCK
+                                || fault.type() == FaultType.GARBAGE_COLLECTION
                         ? ""
                         : " for " + span(length));
     }

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
@@ -37,7 +38,10 @@ final class LanePicture {
     private final List<Panel> panels;
     private final Set<Integer> involved;
 
-    LanePicture(FilmRecords records, KeyEvents keyEvents) {
+    private final Interval window;
+
+    LanePicture(FilmRecords records, KeyEvents keyEvents, Interval window) {
+        this.window = window;
         this.records = records;
         this.keyEvents = keyEvents;
         this.ofNodes = new NodeMoments(records, keyEvents);
@@ -95,7 +99,7 @@ final class LanePicture {
                 format.step());
         double bottom = lanes.bottom() + format.half() + 6;
         magnify(canvas, strip, new Box(left, top, format.width() - left, bottom - top));
-        strip.draw(keyEvents::tells);
+        strip.draw(keyEvents::tells, window);
         head(canvas, axis, top, format.narrow());
         StateBars enlarged = new StateBars(records, keyEvents, canvas, axis, lanes, format.half());
         enlarged.draw();
@@ -267,7 +271,8 @@ final class LanePicture {
         }
         int from = axis.panel(missed.returnedNanos());
         int to = axis.panel(wrong.invokedNanos());
-        if (from < 0 || to < 0) {
+        // A curve that skipped a panel would cross its marks.
+        if (from < 0 || to < 0 || to > from + 1) {
             return;
         }
         double x = axis.x(from, missed.returnedNanos()) + 2;

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
@@ -28,6 +30,7 @@ final class Strip {
 
     private static final int NAMES_AT_MOST = 2;
     private static final int FEW = 2;
+    private static final Interval WHOLE_RUN = Measuring.WHOLE_RUN.window();
 
     private final FilmRecords records;
     private final PictureSubject subject;
@@ -103,11 +106,18 @@ final class Strip {
     }
 
     /** The faults of the story come first, since there may be no room for the names of all. */
-    void draw(Predicate<Film.Fault> told) {
+    void draw(Predicate<Film.Fault> told, Interval window) {
+        // Stale reads are counted in the measuring window, and other errors in the whole run.
+        Interval counted = subject.kind() == PictureSubject.Kind.OLD
+                        && records.calls().stream()
+                                .anyMatch(one -> wrong(one) && window.contains(one.invokedNanos()))
+                ? window
+                : WHOLE_RUN;
+        String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
         ruler.drawFaults(records.film().faults().stream()
                 .sorted(Comparator.comparing(fault -> !told.test(fault)))
                 .toList());
-        drawAnswers(bottom());
+        drawAnswers(bottom(), counted);
         ruler.drawAxis(bottom() + 14);
         canvas.label(
                 Styles.MUTED,
@@ -115,19 +125,21 @@ final class Strip {
                 right,
                 10.5,
                 Label.Reach.sideways(right - left),
-                right > 500 ? "each tick is an answer" : "",
+                right > 500 ? key : "",
                 "");
     }
 
     /** Draws a small picture without text: faults above answers. */
     void drawBare() {
         records.film().faults().forEach(fault -> ruler.drawFault(fault, 4));
-        drawMarks(BARE);
+        drawMarks(BARE, WHOLE_RUN);
     }
 
-    private List<DrawnOperation> drawMarks(double bottom) {
+    private List<DrawnOperation> drawMarks(double bottom, Interval counted) {
         ruler.drawLine(bottom);
-        List<DrawnOperation> own = records.allOf(Set.copyOf(clients));
+        List<DrawnOperation> own = records.allOf(Set.copyOf(clients)).stream()
+                .filter(one -> counted.contains(Math.max(0, one.invokedNanos())))
+                .toList();
         List<DrawnOperation> good =
                 own.stream().filter(one -> one.ok() && !wrong(one)).toList();
         ruler.drawMarks(Styles.ANSWERS, good, bottom - TALL / 4);
@@ -136,7 +148,7 @@ final class Strip {
         return wrong;
     }
 
-    private void drawAnswers(double bottom) {
+    private void drawAnswers(double bottom, Interval counted) {
         String name = clients.size() > NAMES_AT_MOST ? "clients" : String.join(", ", clients);
         String fitting = Stream.of(name, "clients", "all")
                 .filter(one -> Styles.BIG.width(one) < left - 4)
@@ -149,7 +161,7 @@ final class Strip {
             canvas.text(
                     Styles.MUTED, Anchor.START, Styles.BIG.width(fitting) + 6, bottom - 4, told);
         }
-        List<DrawnOperation> wrong = drawMarks(bottom);
+        List<DrawnOperation> wrong = drawMarks(bottom, counted);
         if (!wrong.isEmpty()) {
             drawCount(wrong, bottom);
         }
@@ -170,7 +182,7 @@ final class Strip {
     /** Draws how long a client waited, including its earlier requests without an answer. */
     private void drawWait(DrawnOperation wait, double bottom) {
         List<DrawnOperation> before = records.calls().stream()
-                .filter(one -> one.client() == wait.client())
+                .filter(one -> owner(one).equals(owner(wait)))
                 .filter(one -> one.returnedNanos() <= wait.invokedNanos())
                 .toList();
         long answered = before.stream()
@@ -183,8 +195,9 @@ final class Strip {
         long since = again ? answered : wait.invokedNanos();
         double from = x(since);
         double to = x(wait.returnedNanos());
-        String text =
-                wait.ok() ? "waits " + FaultLabels.span(wait.returnedNanos() - since) : "no answer";
+        String text = wait.ok()
+                ? "waits " + FaultLabels.span(wait.returnedNanos() - since)
+                : wait.refused() ? "failed" : "no answer";
         double half = Styles.BOLD.width(text) / 2 + 5;
         boolean inside = to - from > 2 * half;
         canvas.box(Styles.WRONG, new Box(from, bottom - TALL, to - from, TALL), "");

@@ -46,7 +46,8 @@ public record SummaryPicture(
         KeyEvents keyEvents = KeyEvents.of(records, run.trace(), subject.toldBy(story), story);
         String bare = bare(records, subject, keyEvents.calls(), asked);
         if (!keyEvents.isEmpty()) {
-            LanePicture lanes = new LanePicture(records, keyEvents);
+            LanePicture lanes =
+                    new LanePicture(records, keyEvents, run.load().measuring().givenWindow());
             return rendered(
                     lanes.draw(Format.WIDE),
                     lanes.draw(Format.SLIDE),

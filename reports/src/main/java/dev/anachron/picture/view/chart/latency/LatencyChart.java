@@ -9,6 +9,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 
@@ -22,8 +23,7 @@ public final class LatencyChart extends AbstractChart implements Chart {
                 "latency",
                 "Latency over time",
                 "Each mark is an operation, at the moment its client sent it and as high as the client"
-                        + " waited. A cross got no answer. A dense series has lines for the median and the p99"
-                        + " of each interval, and marks only for slower operations.");
+                        + " waited. A cross got no answer. An orange write was acknowledged, then lost.");
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class LatencyChart extends AbstractChart implements Chart {
         List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
         return new Figure(
                 heading(
-                        judged,
+                        TitleWords.namedAmong(judged, variants),
                         Waits::isLatency,
                         new LatencyDetails(judged, kinds).details(),
                         kinds.isEmpty() ? "no operation returned" : ""),

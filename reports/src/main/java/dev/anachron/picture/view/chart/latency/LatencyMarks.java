@@ -1,8 +1,11 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.requests.Quantiles;
-import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
@@ -14,13 +17,13 @@ import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Thinning;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,11 +31,6 @@ import java.util.stream.Stream;
 public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, Axis.Numbers y) {
     /** A mark that is nearer to an end of the axis than this share would be cut. */
     private static final double INSET = 0.008;
-
-    /** More marks of one series would merge into a band, so it gets percentiles per interval, as in Jepsen's latency-quantiles. */
-    private static final int DENSE = 2000;
-
-    private static final int INTERVALS_AT_MOST = 60;
 
     public static LatencyMarks of(Judged judged, List<Judged> variants, ClientGroups groups) {
         return new LatencyMarks(judged, groups, OverTime.measured(variants), axis(variants));
@@ -50,18 +48,39 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                 all.stream().mapToLong(one -> one.max().nanos()).max().orElse(0));
     }
 
-    /** The series of some groups, with the requests that did not succeed on top. */
+    /** The series of some groups, with lost writes and the requests that did not succeed on top. */
     public List<Series> series(List<String> names) {
         List<Series> series = new ArrayList<>();
         List<Series> onTop = new ArrayList<>();
+        Set<Integer> lost = lost(names).stream().map(Operation::id).collect(Collectors.toSet());
+        // One rule for all series, or the slow requests of a sparse one would seem to be more.
+        boolean fewSlow = accounts(names)
+                        .mapToLong(one -> countFrom(one.answered(), largeNanos(one)))
+                        .sum()
+                <= Thinning.FEW;
         for (String group : names) {
             for (RequestAccount one : RequestAccount.of(judged.dossier(), group)) {
                 Role role = groups.colour(group, KindStyles.role(one.kind()));
+                Shape shape = KindStyles.shape(one.kind());
                 String name = groups.label(group, one.kind().noun());
-                List<Operation> marked = one.answered().size() > DENSE
-                        ? addPercentiles(series, name, role, one)
-                        : one.answered();
-                add(series, name, role, KindStyles.shape(one.kind()), marked, largeNanos(one));
+                add(
+                        series,
+                        name,
+                        role,
+                        shape,
+                        one.answered().stream()
+                                .filter(answer -> !lost.contains(answer.id()))
+                                .toList(),
+                        fewSlow ? largeNanos(one) : SimTime.NEVER);
+                add(
+                        onTop,
+                        one.kind().noun() + " acknowledged, then lost",
+                        Role.VIOLATION,
+                        shape,
+                        one.answered().stream()
+                                .filter(answer -> lost.contains(answer.id()))
+                                .toList(),
+                        0);
                 add(onTop, name + " failed", role, Shape.HOLLOW_DIAMOND, one.refused(), 0);
                 add(onTop, name + " unanswered", role, Shape.CROSS, one.unanswered(), 0);
             }
@@ -80,41 +99,52 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                 : 5 * one.sent().median().nanos();
     }
 
-    /** Adds lines that break where no request was sent. Returns the answers that are slower than the p99 of their interval. */
-    private List<Operation> addPercentiles(
-            List<Series> series, String name, Role role, RequestAccount account) {
-        double length = (x.to() - x.from())
-                / Math.min(INTERVALS_AT_MOST, account.answered().size() / 100);
-        Map<Integer, List<Operation>> intervals = Stream.of(
-                        account.answered(), account.unanswered(), account.refused())
-                .flatMap(List::stream)
-                .collect(Collectors.groupingBy(
-                        one -> (int) ((OverTime.seconds(one.invokedNanos()) - x.from()) / length),
-                        TreeMap::new,
-                        Collectors.toList()));
-        List<Series.Link> medians = new ArrayList<>();
-        List<Series.Link> tails = new ArrayList<>();
-        List<Operation> slower = new ArrayList<>();
-        intervals.forEach((index, some) -> {
-            Quantiles waits = new Quantiles(some.stream()
-                    .map(one -> new Sample(waitNanos(one), !one.ok()))
-                    .toList());
-            double from = x.from() + index * length;
-            medians.add(new Series.Link(
-                    new Vertex(from, waits.median().millis()),
-                    new Vertex(from + length, waits.median().millis())));
-            tails.add(new Series.Link(
-                    new Vertex(from, waits.p99().millis()),
-                    new Vertex(from + length, waits.p99().millis())));
-            long leastNanos =
-                    Math.min(waits.p99().nanos(), 2 * account.sent().p99().nanos());
-            some.stream()
-                    .filter(one -> one.ok() && one.latencyNanos() > leastNanos)
-                    .forEach(slower::add);
-        });
-        series.add(new Series.Ways(name + " median", role, Series.Pen.FULL, medians));
-        series.add(new Series.Ways(name + " p99", role, Series.Pen.DASHED, tails));
-        return slower;
+    /** {@code 516 of 4,416 unanswered; 3 failed}. */
+    public String caption(List<String> names) {
+        long sent = accounts(names).mapToLong(one -> one.sent().count()).sum();
+        long unanswered =
+                accounts(names).mapToLong(one -> one.unanswered().size()).sum();
+        long failed = accounts(names).mapToLong(one -> one.refused().size()).sum();
+        if (unanswered + failed == 0) {
+            return sent == 0
+                    ? "no requests to measure"
+                    : "all " + Digits.grouped(sent) + " answered";
+        }
+        return Digits.grouped(unanswered) + " of " + Digits.grouped(sent) + " unanswered"
+                + (failed == 0 ? "" : "; " + Digits.grouped(failed) + "\u00a0failed");
+    }
+
+    /** {@code 25 lost writes}, counted over the whole run as in the table; empty for none. */
+    public String losses(List<String> names) {
+        List<Operation> lost = lost(names);
+        long unmarked = lost.stream()
+                .filter(one -> !judged.dossier().load().measures(one.client(), one.invokedNanos()))
+                .count();
+        return lost.isEmpty()
+                ? ""
+                : Counts.grouped(lost.size(), "lost write")
+                        + (unmarked == 0
+                                ? ""
+                                : " (" + Digits.grouped(unmarked) + " outside this time)");
+    }
+
+    private List<Operation> lost(List<String> names) {
+        Dossier run = judged.dossier();
+        return Findings.number(judged, "lost-writes") > 0
+                ? names.stream()
+                        .map(run.load().measuring()::clients)
+                        .flatMap(clients -> Durability.lost(run).stream()
+                                .filter(one -> clients.test(one.client())))
+                        .toList()
+                : List.of();
+    }
+
+    private Stream<RequestAccount> accounts(List<String> names) {
+        return names.stream().flatMap(name -> RequestAccount.of(judged.dossier(), name).stream());
+    }
+
+    private long countFrom(List<Operation> operations, long leastNanos) {
+        return operations.stream().filter(one -> waitNanos(one) >= leastNanos).count();
     }
 
     /** Requests that the end cut off are drawn at the longest wait, since their ever shorter waits would look like a recovery. */
@@ -126,9 +156,7 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
             List<Operation> operations,
             long largeNanos) {
         long longestNanos = operations.stream().mapToLong(this::waitNanos).max().orElse(0);
-        boolean few =
-                operations.stream().filter(one -> waitNanos(one) >= largeNanos).count()
-                        <= Thinning.FEW;
+        boolean few = countFrom(operations, largeNanos) <= Thinning.FEW;
         double inset = INSET * (x.to() - x.from());
         List<Series.Point> points = new ArrayList<>();
         for (Operation one : operations) {

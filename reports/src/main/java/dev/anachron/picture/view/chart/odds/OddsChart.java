@@ -12,6 +12,7 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Odds.Turn;
@@ -90,7 +91,10 @@ public final class OddsChart extends AbstractChart implements Chart {
             default -> turns + " moments decided it";
         };
         return new Figure.Heading(
-                "When " + odds.promise() + " was lost · " + judged.variant().name(),
+                TitleWords.joined(
+                        "When " + odds.promise() + " was lost",
+                        " · ",
+                        judged.variant().name()),
                 found + "; " + odds.points().get(0).violated().of()
                         + " futures from each moment on",
                 "How likely the violation of " + odds.promise() + " was at each moment of the run: "

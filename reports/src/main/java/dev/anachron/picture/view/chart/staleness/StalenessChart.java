@@ -9,6 +9,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
@@ -49,7 +50,11 @@ public final class StalenessChart extends AbstractChart implements Chart {
                     share.stale(), "stale reads:", Role.VIOLATION, marks.unit()));
         }
         return new Figure(
-                findingHeading(judged, share.finding(), share.details(), share.notice()),
+                findingHeading(
+                        TitleWords.namedAmong(judged, variants),
+                        share.finding(),
+                        share.details(),
+                        share.notice()),
                 marks.x(),
                 marks.y(),
                 series,

@@ -60,12 +60,8 @@ public record StalenessMarks(
 
     public List<Series> series(List<String> names) {
         List<ReadStaleness> all = reads(names);
-        List<Series> series = new ArrayList<>(points(
-                "fresh read",
-                groups.names().size() > 1 ? Role.FAINT : Role.FRESH,
-                Shape.CIRCLE,
-                all,
-                one -> !one.stale()));
+        List<Series> series = new ArrayList<>(
+                points("fresh read", Role.FAINT, Shape.CIRCLE, all, one -> !one.stale()));
         for (String group : names) {
             series.addAll(points(
                     groups.label(group, "stale read"),
