@@ -141,6 +141,10 @@ public final class WhyItHeld {
                                 : one.command().equals(wrong.command()))
                         .limit(wrong.isRead() ? FEW : 1);
         List<Operation> found = counterparts.toList();
+        if (found.size() > 1 && found.stream().noneMatch(Operation::ok)) {
+            // One unanswered read is enough, and the last one met the fault from its start.
+            return List.of(found.get(found.size() - 1));
+        }
         return !found.isEmpty()
                 ? found
                 : all.stream()

@@ -46,7 +46,7 @@ class OutageCasesTest {
             zab-slow-disk        | looking for a leader | 300 ms for writing to disk | but no answer had come from n1 after less
             frozen-followers     | after a time-out of 2.11 s | The clocks of n2 and n3 stopped | majority
             endless-stall        | got the AppendEntries, but sent nothing back | until the run ended | end of the run
-            minority             | but the AppendEntries to n2 and n3 was lost in the partition | n3 became leader | votes
+            minority             | but the AppendEntries messages to n2 and n3 were lost in the partition | n3 became leader | votes
             impatient            | no answer had come from n1 and n2 yet (302 ms each on the network) | gave up | waited for [^;.]*, but
             lost-request         | the request to n1 was lost | took 1.5 s | waited for [^;.]*, but
             backup-jam           | but no answer had come from n3 | all of its backups | n2 was paused
@@ -63,9 +63,9 @@ class OutageCasesTest {
             only-watcher         | which only the watcher n3 could promote | n1 and n3 were down | election
             rolling-crashes      | but n2 and n3 were down | its own log was more up to date | got the VoteReply
             far-replica          | 140 ms on the network between n1 and n3 | all 3 of the replicas | waited for [^;.]*, but
-            even-split           | but n1 was down, and the Notification to n4 and n5 was lost | No node led | heartbeats
+            even-split           | but n1 was down, and the Notification messages to n4 and n5 were lost | No node led | heartbeats
             crash-after-slow-start | I know no leader | No node led for 665 ms | crashed
-            three-sides          | but the AppendEntries to n3, n4 and n5 was lost in the partition | n1 answered | down
+            three-sides          | but the AppendEntries messages to n3, n4 and n5 were lost in the partition | n1 answered | down
             lost-timestamps      | the GetTime to n1 was lost | waiting 500 ms | waited for [^;.]*, but
             late-wait            | n1, n2 and n4 were paused | n3 waited for the primary | down
             paused-choice        | n1 was paused | which it took for the leader | waited for [^;.]*, but

@@ -85,7 +85,7 @@ class StoryCasesTest {
             redis-split             |   | n1 removed entry 45@1 & Its own additions alone come to | overwritten
             rejoin                  |   | n1 stopped leading on n3's AppendReply, and became follower in term 9 | waited for [^;.]*, but
             duel                    |   | n1 and n5 began a new ballot 271 times & higher ballot | No node led
-            heartbeat-chooses-nothing | | the Accept to n1 and n3 was lost | but the Heartbeat
+            heartbeat-chooses-nothing | | the Accept messages to n1 and n3 were lost | but the Heartbeat
             paused-time-out         |   | paused | time-out of 741 ms
             carried-over-wait       |   | and n5 yet (132 ms each | choose the command; n2
             own-lock-again          |   | arrived after c2 had been given the lock | while c2 held

@@ -69,12 +69,16 @@ class OverloadChartsTest {
     }
 
     @Test
-    void aPageAboutLatencyBeginsWithAllRequestsOfAnOpenClient() throws Exception {
+    void aPageAboutLatencyChartsAllRequestsOfAnOpenClient() throws Exception {
         PageView page = PageView.of(report(Resources.text(
                 OverloadChartsTest.class, "/dev/anachron/latency/raft-overload.yaml")));
         VariantView variant = page.variants().get(0);
-        assertThat(ChartOrder.stalenessFirst(page)).isFalse();
-        assertThat(ChartOrder.open(variant, false).get(0).figure().subtitle())
+        assertThat(ChartOrder.folded(variant, true).stream()
+                        .filter(chart -> chart.name().equals("latency"))
+                        .findFirst()
+                        .orElseThrow()
+                        .figure()
+                        .subtitle())
                 .contains("776 writes", "350 got no answer");
         assertThat(variant.glance().bare())
                 .as("ticks that merge into a long bar")

@@ -159,10 +159,10 @@ record OutageSentences(Notation say) {
 
     private String fate(Peer peer, String who, boolean many, RollCall call) {
         String was = many ? " were " : " was ";
-        String message = "the "
-                + (peer.message().message() instanceof Request
-                        ? "request"
-                        : peer.message().message().type());
+        boolean request = peer.message().message() instanceof Request;
+        String message =
+                "the " + (request ? "request" : peer.message().message().type());
+        String sent = message + (!many ? "" : request ? "s" : " messages") + " to " + who;
         FaultChanged fault = peer.fault();
         Part delay = peer.delay();
         long waitedNanos = call.untilNanos() - peer.message().atNanos();
@@ -178,8 +178,9 @@ record OutageSentences(Notation say) {
                 who + (peer.received() ? " got " + message + ", and crashed later" : was + "down");
             case PAUSED ->
                 who + (peer.received() ? " got " + message + ", and paused later" : was + "paused");
-            case LOST -> message + " to " + who + " was " + lost;
-            case QUEUE_FULL -> message + " to " + who + " was dropped from a full queue";
+            case LOST -> sent + was + lost;
+            case QUEUE_FULL ->
+                sent + was + "dropped from " + (many ? "full queues" : "a full queue");
             case LATE ->
                 "no answer had come from " + who
                         + (delay != null && delay.nanos() > waitedNanos
