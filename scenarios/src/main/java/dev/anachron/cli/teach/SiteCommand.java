@@ -7,6 +7,7 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
@@ -46,6 +47,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -114,6 +116,7 @@ public final class SiteCommand extends Subcommand {
         String address = address();
         List<Site.Part> parts = parts();
         Syllabus course = course(parts);
+        parts.forEach(part -> notices(part.loaded(), course).forEach(terminal().err()::println));
         if (courseOnly) {
             keepCourse(course, parts);
         }
@@ -273,6 +276,13 @@ public final class SiteCommand extends Subcommand {
         return practices;
     }
 
+    private List<String> notices(Loaded loaded, Syllabus course) {
+        String name = loaded.scenario().name();
+        return course.challenges().stream().anyMatch(one -> one.scenario().equals(name))
+                ? ChallengePage.notices(Objects.requireNonNull(sources.get(name)), loaded)
+                : loaded.notices();
+    }
+
     /** Tries and lists the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
     private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
         List<ChallengePage> pages = new ArrayList<>();
@@ -286,6 +296,7 @@ public final class SiteCommand extends Subcommand {
                 pages.add(attacked);
                 if (syllabus != null) {
                     terminal().err().println(attacked.unbeaten());
+                    attacked.refusal().ifPresent(terminal().err()::println);
                 }
             }
         }
@@ -317,7 +328,6 @@ public final class SiteCommand extends Subcommand {
             Source source = library.find(name);
             Overrides overrides = new Overrides(List.of(), seed, List.of());
             var loaded = ScenarioLoader.load(source, overrides);
-            loaded.notices().forEach(terminal().err()::println);
             String title = loaded.scenario().name();
             if (taken.stream().anyMatch(title::equalsIgnoreCase)) {
                 throw usage("two pages would be called '" + title + ".html'");

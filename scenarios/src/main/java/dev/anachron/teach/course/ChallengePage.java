@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import dev.anachron.base.SimTime;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The page of a "Break it" exercise.
@@ -68,6 +70,34 @@ public record ChallengePage(
                         ? "an attack beat every choice, so nobody can solve it."
                         : "no attack beat these choices; each counts if the cluster still serves:"
                                 + String.join("", choices));
+    }
+
+    /** Tells the author if only beaten choices withstand the solution, which the page then refuses. */
+    public Optional<String> refusal() throws InvalidScenarioException {
+        if (challenge.solution().isEmpty()
+                || attack(challenge.solution()) != ChallengeJudge.Result.UNAVOIDABLE) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "The page of '" + challenge.title()
+                        + "' will refuse your solution: no unbeaten choice withstands it and still serves clients. Change the solution, the settings or the clients.");
+    }
+
+    /** The notices of a scenario that stay true in an exercise, in which readers let idle clients send requests. */
+    public static List<String> notices(Source source, Loaded loaded) {
+        List<String> reads = loaded.scenario().variants().get(0).setup().clients().stream()
+                .filter(client -> client.workload() == null)
+                .map(client ->
+                        "script.+={ at: 0s, client: " + client.settings().id() + ", read: x }")
+                .toList();
+        try {
+            List<String> remaining = ScenarioLoader.load(
+                            source, new Overrides(reads, null, List.of()))
+                    .notices();
+            return loaded.notices().stream().filter(remaining::contains).toList();
+        } catch (InvalidScenarioException e) {
+            return loaded.notices(); // these clients cannot read
+        }
     }
 
     public String file() {

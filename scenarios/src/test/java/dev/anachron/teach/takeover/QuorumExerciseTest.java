@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.library.Library;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
@@ -52,6 +55,7 @@ class QuorumExerciseTest {
                         Map.of("repair", new Library().find(CASES + "repair.yaml")))
                 .get(0)
                 .withCounterattacks();
+        assertThat(page.refusal()).isEmpty();
         ChallengeJudge judge = new ChallengeJudge(
                 page.challenge(), page.start(), page.challenge().solution(), events -> {});
         for (List<String> choice : page.challenge().combinations()) {
@@ -70,6 +74,27 @@ class QuorumExerciseTest {
                         .isEqualTo(ChallengeJudge.Result.SOLVED);
             }
         }
+    }
+
+    @Test
+    void theAuthorLearnsThatThePageRefusesTheSolution() throws Exception {
+        Source mixed = new Library().find(CASES + "mixed.yaml");
+        Syllabus course = SyllabusReader.read(
+                SourceFiles.read(CASES + "mixed-course.yaml", "a syllabus"), List.of("mixed"));
+        ChallengePage page = ChallengePage.all(course, Map.of("mixed", mixed)).get(0);
+
+        assertThat(page.refusal()).isEmpty();
+        assertThat(page.withCounterattacks().refusal().orElseThrow())
+                .contains("will refuse your solution");
+    }
+
+    @Test
+    void theLevelOfAnIdleClientMattersInAnExercise() throws Exception {
+        Source mixed = new Library().find(CASES + "mixed.yaml");
+        Loaded loaded = ScenarioLoader.load(mixed, Overrides.NONE);
+
+        assertThat(loaded.notices()).anyMatch(one -> one.contains("'consistency' has no effect"));
+        assertThat(ChallengePage.notices(mixed, loaded)).isEmpty();
     }
 
     private static int size(List<String> choice, String kind) {
