@@ -180,7 +180,7 @@ var Attempt;
  * A variant in result.json, as far as the page reads it.
  *
  * @typedef {{variant: string, verdicts: !Object<string, {verdict: string}>,
- *   mark: {about: string, promise: string, brief: string}}}
+ *   mark: {about: string, promise: string, brief: string, otherHarm: boolean}}}
  */
 var ResultVariant;
 

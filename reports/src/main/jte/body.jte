@@ -1,9 +1,8 @@
 @import gg.jte.support.ForSupport
-@import dev.anachron.page.ChartOrder
 @import dev.anachron.page.PageView
 @param PageView page
 @param String index = ""
-<header class="answer" data-opening="${page.setUp()}">
+<header class="answer" data-opening="${page.setUp()}" data-subject="${page.subjectOfKnobs()}">
 <div class="masthead">
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${page.imprint().scenario()}</p>
 @if(!page.imprint().recorded())<button type="button" class="watch take">Take over</button><a class="watch" href="#${page.shown().row().anchor()}">▶ Watch</a>@endif
@@ -11,9 +10,7 @@
 <h1>${page.question().isEmpty() ? page.imprint().scenario() : page.question()}</h1>
 @if(page.imprint().recorded() && !page.story().isEmpty())<p class="cast">@template.prose(parts = page.storyParts())</p>@endif
 @template.reply(page = page)
-@if(page.tableAnswers())@template.numbers(table = page.table(), seed = page.imprint().seed())@endif
-@if(page.overview().first())@template.overview(page = page)@endif
-@template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
+@if(page.opensWithPicture())@template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))@endif
 @if(page.imprint().recorded())
 @template.words(words = page.words())
 @template.historypicture(variant = page.shown(), transactions = page.transactions())
@@ -23,10 +20,10 @@
 @if(!page.imprint().recorded())@template.setup(page = page)@endif
 </header>
 <main>
-@if(!page.tableAnswers())@template.numbers(table = page.table(), seed = page.imprint().seed())@endif
-@if(!page.overview().first())@template.overview(page = page)@endif
+@template.overview(page = page)
+@template.numbers(table = page.table(), seed = page.imprint().seed())
 @for(var variant : ForSupport.of(page.variants()))
-@template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown(), named = !page.unnamed(), stalenessFirst = ChartOrder.stalenessFirst(page))
+@template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown(), named = !page.unnamed(), sole = page.variants().size() == 1, afterOverview = !page.overview().columns().isEmpty())
 @endfor
 @if(!page.imprint().recorded())
 @template.comparison(page = page)

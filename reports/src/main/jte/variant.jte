@@ -7,11 +7,12 @@
 @param int film
 @param boolean pictured = false
 @param boolean named = true
-@param boolean stalenessFirst = false
+@param boolean sole = false
+@param boolean afterOverview = false
 !{var id = variant.row().anchor();}
 !{var enlarged = !variant.timeline().closeHeading().isEmpty() && variant.glance().wide().isEmpty();}
 <section class="variant${pictured ? " shown" : variant.row().mark().wrong() ? " also" : ""}" id="${id}">
-<h2>${named ? variant.row().name() + " " : ""}@template.outcome(row = variant.row())</h2>
+<h2>The story${named && !imprint.recorded() ? " of ‘" + variant.row().name() + "’" : ""}@if(!sole || imprint.recorded()) @template.outcome(row = variant.row())@endif</h2>
 @if(!variant.row().story().isEmpty())<p class="about">${variant.row().story()}</p>@endif
 @if(!variant.row().distinction().phrases().isEmpty())<p class="changes">${variant.row().distinction().sentence()}</p>
 @elseif(!variant.row().changes().isEmpty())<details class="changes"><summary>What this variant changes in the scenario</summary>@for(var change : variant.row().changes())<code>${change}</code> @endfor</details>@endif
@@ -23,7 +24,7 @@
 <p>What holds only because nothing tried it is marked so among the expectations.</p>
 </aside>@endif
 
-@template.charts(pictures = ChartOrder.open(variant, stalenessFirst), place = id, narrow = true)
+@template.charts(pictures = ChartOrder.open(variant, afterOverview), place = id, narrow = true)
 <div class="tale${variant.why().steps().isEmpty() ? " plain" : ""}">
 @if(!variant.why().title().isEmpty())
 <div class="told">
@@ -33,7 +34,7 @@
 <li data-at="${step.atNanos()}" data-op="${step.operation() < 0 ? null : String.valueOf(step.operation())}" tabindex="0"><time>${step.at()}</time><span>@if(!step.caption().text().isEmpty())<b class="caption">${step.caption().text()}</b> @endif${step.text()}</span></li>
 @endfor
 </ol>
-<p class="reason">${variant.why().heading()}</p>
+@if(variant.why().steps().isEmpty())<p class="reason">${variant.why().heading()}</p>@endif
 </div>
 @endif
 <div class="screen">
@@ -115,9 +116,9 @@
 </details>
 </section>
 @endif
-@if(!ChartOrder.folded(variant).isEmpty())
+@if(!ChartOrder.folded(variant, afterOverview).isEmpty())
 <details class="more"><summary><h3>More charts</h3></summary>
-@template.charts(pictures = ChartOrder.folded(variant), place = id)
+@template.charts(pictures = ChartOrder.folded(variant, afterOverview), place = id)
 </details>
 @endif
 

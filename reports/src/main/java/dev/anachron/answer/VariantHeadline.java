@@ -11,6 +11,7 @@ import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Subjects;
@@ -74,8 +75,36 @@ public record VariantHeadline(String value, String what, String but, String styl
         return style.equals(GOOD);
     }
 
+    /** The headline of a card, which has the same subject as the other cards of its report. */
+    public static VariantHeadline ofCard(Judged judged, Report report) {
+        VariantSummary own = report.summary().variant(judged);
+        String subject = Subjects.compared(report);
+        if (subject.equals(report.summary().subject()) || subject.equals(own.subject())) {
+            return of(judged, own);
+        }
+        VariantHeadline card = of(
+                judged,
+                new VariantSummary(
+                        own.name(),
+                        subject,
+                        Subjects.status(judged, subject),
+                        own.violations(),
+                        own.finding(),
+                        own.groups()));
+        return own.wrong()
+                ? new VariantHeadline(
+                        card.value,
+                        card.what,
+                        of(judged, own).brief(),
+                        card.wrong() ? BAD : WARNING)
+                : card;
+    }
+
     public static VariantHeadline of(Judged judged, RunSummary summary) {
-        VariantSummary shown = summary.variant(judged);
+        return of(judged, summary.variant(judged));
+    }
+
+    private static VariantHeadline of(Judged judged, VariantSummary shown) {
         boolean unharmed = shown.subject().equals(Subjects.OUTCOME) && !shown.wrong();
         VariantHeadline result = result(
                 judged,

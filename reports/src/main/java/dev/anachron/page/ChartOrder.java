@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.check.measure.Waits;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.view.chart.Chart;
 
@@ -8,34 +7,30 @@ import java.util.List;
 
 /** Which charts of a variant are open, and which are folded. It goes by their names, which stored pages have, too. */
 public final class ChartOrder {
-    private static final List<String> LATENCY_FIRST = List.of("latency", "staleness", "nodes");
-    private static final List<String> STALENESS_FIRST = List.of("staleness", "latency", "nodes");
+    private static final List<String> MAIN = List.of("latency", "staleness", "nodes");
+    private static final List<String> IN_OVERVIEW = List.of("latency", "staleness");
 
     private ChartOrder() {}
 
-    /** Whether the page is more about old values than about waiting. */
-    public static boolean stalenessFirst(PageView page) {
-        String subject = page.subject().name();
-        return subject.startsWith("stale")
-                || (!Waits.isAbout(subject) && page.shown().row().hasStaleReads());
-    }
-
-    /** The charts before the player. */
-    public static List<Picture> open(VariantView variant, boolean stalenessFirst) {
-        return (stalenessFirst ? STALENESS_FIRST : LATENCY_FIRST)
-                .stream()
-                        .flatMap(name -> variant.charts().stream()
-                                .filter(chart -> chart.name().equals(name)))
-                        .filter(Picture::hasMarks)
-                        .toList();
+    /** The charts before the player, except those that would repeat the page's overview. */
+    public static List<Picture> open(VariantView variant, boolean afterOverview) {
+        return variant.charts().stream()
+                .filter(chart -> chart.hasMarks() && isOpen(chart, afterOverview))
+                .toList();
     }
 
     /** The charts that open on request. */
-    public static List<Picture> folded(VariantView variant) {
+    public static List<Picture> folded(VariantView variant, boolean afterOverview) {
         return variant.charts().stream()
-                .filter(chart -> chart.section() == Chart.Section.MORE
+                .filter(chart -> MAIN.contains(chart.name())
+                        || chart.section() == Chart.Section.MORE
                         || chart.section() == Chart.Section.CLOCKS)
-                .filter(chart -> chart.hasMarks() && !LATENCY_FIRST.contains(chart.name()))
+                .filter(chart -> chart.hasMarks() && !isOpen(chart, afterOverview))
                 .toList();
+    }
+
+    private static boolean isOpen(Picture chart, boolean afterOverview) {
+        return MAIN.contains(chart.name())
+                && !(afterOverview && IN_OVERVIEW.contains(chart.name()));
     }
 }

@@ -10,6 +10,7 @@ import dev.anachron.player.Film;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 
 import java.util.List;
@@ -125,6 +126,18 @@ public record PageView(
         return reply.parts().isEmpty() && !table.parts().isEmpty();
     }
 
+    /** Whether the first screen has a picture. That of a healthy run would show an arbitrary request. */
+    public boolean opensWithPicture() {
+        return !(tableAnswers() && overview.first() && shown().faults().isEmpty());
+    }
+
+    /** The subject that knobs must ask for, lest each run choose its own; empty if expectations fix it, or if there is none. */
+    public String subjectOfKnobs() {
+        boolean expected =
+                variants.stream().anyMatch(one -> !one.row().expectations().isEmpty());
+        return expected || subject.name().equals(Subjects.OUTCOME) ? "" : subject.name();
+    }
+
     /** The variants that the player can show. */
     public List<VariantView> filmed() {
         return imprint.recorded() ? List.of() : variants;
@@ -224,7 +237,7 @@ public record PageView(
 
     private static PageView of(Report report, Function<Film, String> films, boolean saved) {
         String promise = report.summary().promise();
-        Subject subject = Subject.named(report.summary().subject());
+        Subject subject = Subject.named(Subjects.compared(report));
         Reply reply = Reply.of(Answer.of(report));
         long events = eventsOfEach(report.variants().size());
         // Each section takes long, and none depends on another: all processors work on them.

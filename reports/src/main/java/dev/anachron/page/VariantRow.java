@@ -99,10 +99,6 @@ public record VariantRow(
         return !transactions.equals(TransactionCost.NONE);
     }
 
-    boolean hasStaleReads() {
-        return !List.of("0", Texts.NOTHING).contains(staleReads);
-    }
-
     boolean hasElections() {
         return !List.of("0", Texts.NOTHING).contains(elections);
     }

@@ -269,7 +269,11 @@ public record VariantView(
                 () -> films.apply(recording.film()), () -> timeline(judged, focus, reference));
 
         return new VariantView(
-                VariantRow.of(judged, scene.anchor(), summary.promise(), mark),
+                VariantRow.of(
+                        judged,
+                        scene.anchor(),
+                        summary.promise(),
+                        VariantHeadline.ofCard(judged, report)),
                 story(judged),
                 why,
                 blame(judged),

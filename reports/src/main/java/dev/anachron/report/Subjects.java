@@ -54,8 +54,28 @@ public final class Subjects {
         return broken.findFirst().orElse(subject);
     }
 
+    /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */
+    public static String compared(Report report) {
+        RunSummary summary = report.summary();
+        if (!summary.subject().equals(OUTCOME)) {
+            return summary.subject();
+        }
+        VariantSummary main = summary.variant(report.main());
+        if (main.wrong()) {
+            return main.subject();
+        }
+        if (report.variants().stream().anyMatch(one -> LongestOutage.of(one).isPresent())) {
+            return "availability";
+        }
+        return Stream.of("latency.read.p50", "latency.write.p50")
+                .filter(name -> report.variants().stream()
+                        .noneMatch(one -> Double.isNaN(Findings.number(one, name))))
+                .findFirst()
+                .orElse(OUTCOME);
+    }
+
     /** Whether the run has the error that the subject names; unknown for a cost, such as a latency. */
-    static Status status(Judged judged, String subject) {
+    public static Status status(Judged judged, String subject) {
         if (subject.equals(OUTCOME)) {
             return TwoHolders.of(judged).isPresent() ? Status.INVALID : Status.UNKNOWN;
         } else if (subject.equals(PROMISES)) {

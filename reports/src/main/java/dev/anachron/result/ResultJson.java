@@ -20,6 +20,7 @@ import dev.anachron.report.BlameText;
 import dev.anachron.report.Caveat;
 import dev.anachron.report.FaultEffects;
 import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LoadSummary;
@@ -73,6 +74,11 @@ public final class ResultJson {
                     shown.put("text", mark.text());
                     shown.put("brief", mark.brief());
                     shown.put("style", mark.style());
+                    shown.put(
+                            "otherHarm",
+                            !mark.wrong()
+                                    && judged.expectations().isEmpty()
+                                    && !Harm.of(judged).isEmpty());
                     shown.put(
                             "size",
                             Digits.rounded(Findings.number(judged, subject), SHARE_DECIMALS));

@@ -75,17 +75,18 @@ class ReplyTest {
 
     @Test
     void numbersAnswerQuestionsAboutNumbers() {
-        Judged deaf = measured("cannot-hear", 1, 4990.653);
-        Judged mute = measured("cannot-speak", 2, 9.946);
+        Judged deaf = measured("cannot-hear", 0.5, 4990.653);
+        Judged mute = measured("cannot-speak", 0.99, 9.946);
         assertThat(PageView.of(SampleRuns.report(deaf, mute)).table().parts())
                 .anySatisfy(part -> assertThat(part.rows())
-                        .anySatisfy(row -> assertThat(row).contains("cannot-speak", "2")));
+                        .anySatisfy(row -> assertThat(row).contains("cannot-speak", "99 %")));
     }
 
-    private static Judged measured(String name, double elections, double unavailable) {
+    private static Judged measured(String name, double availability, double unavailable) {
         return SampleElections.measured(
                 name,
-                new TreeMap<>(Map.of("elections", elections, "unavailable-for", unavailable)));
+                new TreeMap<>(
+                        Map.of("availability", availability, "unavailable-for", unavailable)));
     }
 
     private static Sentence sentence(Sentence.Part... parts) {

@@ -199,9 +199,9 @@ class ReportPageTest {
 
     @Test
     void columnsOfElectionsAreForThoseWhoElect() {
-        assertThat(PAGE).contains("elections</th>");
+        assertThat(PAGE).contains("leader changes");
         assertThat(ReportPage.html(SampleRuns.report(SampleRuns.wrongClocks())))
-                .doesNotContain("elections</th>");
+                .doesNotContainIgnoringCase("leader changes", "elections</th>");
     }
 
     @Test

@@ -86,7 +86,9 @@ class LookTest {
             assertThat((Integer) opened.page().evaluate("document.scrollingElement.scrollHeight"))
                     .isLessThanOrEqualTo(6 * 768);
             assertThat(knobs.y + knobs.height - picture.y).isLessThanOrEqualTo(768);
-            assertThat(opened.in(1, "> .charts svg:visible").count()).isEqualTo(2);
+            BoundingBox table = opened.page().locator("#numbers table").first().boundingBox();
+            assertThat(table.y + table.height - knobs.y).isLessThanOrEqualTo(768);
+            assertThat(opened.in(1, "> .charts svg:visible").count()).isZero();
         }
     }
 
@@ -116,13 +118,13 @@ class LookTest {
             Locator choice = opened.page().locator("a[href='#variant-2']:visible");
             assertThat(choice.count()).isOne();
             assertThat(choice.boundingBox().y + choice.boundingBox().height).isLessThan(768);
-            Locator charts = opened.page().locator(".variant .chart:visible");
-            assertThat(charts.count()).isEqualTo(2);
-            assertThat(opened.page().locator("#overview").boundingBox().y)
-                    .isLessThan(charts.first().boundingBox().y);
-            assertThat(charts.first().textContent()).contains("Staleness over time");
-            assertThat(charts.last().boundingBox().y)
-                    .isLessThan(opened.in(1, ".tale").boundingBox().y);
+            assertThat(opened.page().locator("main .chart:visible").count()).isOne();
+            assertThat(opened.in(1, ".more .charts").first().textContent())
+                    .contains("Staleness over time");
+            assertThat(String.join(
+                            "|",
+                            opened.page().locator("main > section > h2:visible").allTextContents()))
+                    .matches("(?s)Overview\\|The numbers.*\\|The story of.*");
 
             opened.page().setViewportSize(390, 664);
             assertThat((List<?>) opened.page().evaluate(WORDS_IN_SIGHT))
@@ -273,7 +275,7 @@ class LookTest {
             assertThat(opened.page().locator("h1").textContent())
                     .isEqualTo("Can a leader that was voted out still answer reads?");
             assertThat(opened.page()
-                            .locator("#numbers div:last-of-type tr.first")
+                            .locator("#numbers .scroll:first-child tr.first")
                             .count())
                     .isEqualTo(2);
             for (int variant = 1; variant <= 2; variant++) {

@@ -210,7 +210,7 @@ class PlayerTest {
     void aClickInAChartOverTimeMovesThePlayhead(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             opened.openAllDetails();
-            Locator chart = opened.in(1, "svg[data-time]:visible").first();
+            Locator chart = opened.in(1, "svg[data-time]:has(#variant-1-staleness-title)");
             String[] plot = chart.getAttribute("data-time").split(" ");
             double middle = (Double.parseDouble(plot[0]) + Double.parseDouble(plot[1])) / 2;
             double width = Double.parseDouble(chart.getAttribute("viewBox").split(" ")[2]);

@@ -83,6 +83,8 @@ export class Film {
     this.tell = null;
     /** @type {?function(number)} goes on by some steps */
     this.turn = null;
+    /** @type {?function(number, number): number} */
+    this.pace = null;
     /** @type {number|undefined} */
     this.longestWay = undefined;
     this.number = number;

@@ -11,7 +11,8 @@ const DEVIATIONS = 1.959963984540054;
 /** What a variant's mark says to the question, and how long a bar it makes. */
 function outcome(variant) {
   const mark = variant.mark;
-  return { text: mark.brief, full: mark.text, size: Math.abs(mark.size) || 0, broken: mark.style === 'bad',
+  return { text: mark.otherHarm ? mark.text : mark.brief, full: mark.text, size: Math.abs(mark.size) || 0,
+    broken: mark.style === 'bad' || mark.otherHarm,
     undecided: mark.style === 'open' };
 }
 
@@ -46,8 +47,8 @@ function inTurn(items, signal, act) {
   return items.reduce((before, item) => before.then(whenIdle).then(() => signal.aborted ? null : act(item)), Promise.resolve());
 }
 
-/** Runs one variant for every value of each knob, and calls back with what came out. */
-export function survey(experiment, variant, tell) {
+/** Runs one variant for every value of each knob, and calls back with what came out for the subject, if one is given. */
+export function survey(experiment, variant, subject, tell) {
   const signal = experiment.cancel.signal;
   let slow = 0; // the first run starts the simulator, which takes its time
   const jobs = [];
@@ -63,6 +64,9 @@ export function survey(experiment, variant, tell) {
     }
     const begin = performance.now();
     const request = experiment.request([variant], job.knob.path, job.knob.values[job.value]);
+    if (subject && !request.sets.includes('about=' + subject)) {
+      request.sets.push('about=' + subject);
+    }
     return simulator.result(request, signal).then(result => {
       const took = performance.now() - begin;
       slow = took > SLOW * SLOW_RUNS * 2 ? SLOW_RUNS : took > SLOW ? slow + 1 : 0;
@@ -72,24 +76,6 @@ export function survey(experiment, variant, tell) {
     );
   };
   return inTurn(jobs, signal, tried);
-}
-
-function outcomes(result) {
-  return new Map(result.variants.map(variant => [variant.name, outcome(variant)]));
-}
-
-/**
- * Runs the original and what is shown now; a promise of the variants that both have, with {variant, before, now}.
- */
-export function beforeAndNow(experiment) {
-  const signal = experiment.cancel.signal;
-  experiment.before = experiment.before
-    || simulator.result(experiment.original, signal).then(outcomes).catch(failure => {
-      experiment.before = null;
-      throw failure;
-    });
-  return Promise.all([experiment.before,
-    simulator.result(experiment.request(), signal).then(outcomes)]).then(both => Array.from(both[0]).filter(entry => both[1].has(entry[0])).map(entry => ({ variant: entry[0], before: entry[1], now: both[1].get(entry[0]) })));
 }
 
 /** The interval of E. B. Wilson, as a sweep computes it. */

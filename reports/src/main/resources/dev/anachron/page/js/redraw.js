@@ -32,17 +32,14 @@ function returnTo(spot) {
 /** The controls stay under the reader's hand, however long the answer above them is now. */
 function holdPanel(act) {
   const panel = document.querySelector('.workshop');
-  const header = document.querySelector('header.answer');
-  if (!panel || !header) {
+  if (!panel) {
     act();
     return;
   }
   const top = panel.getBoundingClientRect().top;
-  const height = header.clientHeight;
   const seen = top < innerHeight && panel.getBoundingClientRect().bottom > 0;
   act();
   if (seen) {
-    document.querySelector('header.answer').style.minHeight = height + 'px';
     scrollBy({ top: panel.getBoundingClientRect().top - top, behavior: 'instant' });
   }
 }

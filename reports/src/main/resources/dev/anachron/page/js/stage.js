@@ -218,7 +218,11 @@ export class Stage {
       { film, selection: { kind: 'operation', film, id } });
   }
 
-  play(playing) {
+  /**
+   * @param {boolean} playing
+   * @param {boolean=} resting whether slow motion rests at each step of the story, so that it can be read
+   */
+  play(playing, resting) {
     this.playing = playing;
     if (playing && this.at >= this.film.endNanos) {
       this.at = 0;
@@ -229,7 +233,8 @@ export class Stage {
         return;
       }
       if (before !== null) {
-        const next = this.at + (now - before) * 1e6 * this.speed;
+        const due = this.at + (now - before) * 1e6 * this.speed;
+        const next = resting && this.speed < 1 && this.film.pace ? this.film.pace(due, now) : due;
         if (next >= this.film.endNanos) {
           this.playing = false;
         }

@@ -119,6 +119,7 @@ export function addStory(section, film, stage, signal) {
   let turn = 0;
   /** The story last moved the playhead to this moment. At any other moment, the story follows the playhead. */
   let placed = NaN;
+  let restsUntil = 0;
   const row = document.createElement('p');
   row.className = 'turns';
   const back = press(row, '‹ Back', () => { tell(current - 1, true); });
@@ -158,11 +159,29 @@ export function addStory(section, film, stage, signal) {
     placed = NaN;
     const latest = film.story.filter(one => one.atNanos <= stage.at + ROUNDING).pop();
     const step = film.story.findIndex(one => one.atNanos === latest?.atNanos);
-    if (step !== current) {
+    const passed = latest && film.story[current]?.atNanos === latest.atNanos && stage.at > latest.atNanos + ROUNDING;
+    if (step !== current && !passed) {
       current = step;
       stage.leave();
       mark();
     }
+  }
+
+  /** How far the playhead may move towards a moment, if it rests at each step. */
+  function pace(nanos, now) {
+    if (now < restsUntil && stage.at === placed) {
+      return placed;
+    }
+    const step = film.story.findIndex((one, i) => i > current && one.atNanos >= stage.at && one.atNanos <= nanos + ROUNDING);
+    if (step < 0) {
+      return nanos;
+    }
+    current = step;
+    placed = film.story[step].atNanos;
+    restsUntil = now + LASTS;
+    stage.cast = castOf(film, step);
+    mark();
+    return placed;
   }
 
   /** Shows a step; what leads to it plays first, if asked for. */
@@ -214,6 +233,7 @@ export function addStory(section, film, stage, signal) {
   mark();
   stage.on(followPlayhead);
   film.tell = tell;
+  film.pace = pace;
   film.turn = by => {
     tell(Math.max(0, Math.min(items.length - 1, current + by)), true);
   };

@@ -45,7 +45,7 @@ export function addPlayer(stage, signal) {
 
   button(bar, '|◀', 'The moment before (Shift ←)', () => { stage.jump(-1); });
   button(bar, '‹', 'The event before (←)', () => { stage.step(-1); });
-  const play = button(bar, '▶', 'Play (Space)', () => { stage.play(!stage.playing); });
+  const play = button(bar, '▶', 'Play (Space)', () => { stage.play(!stage.playing, true); });
   play.className = 'play';
   button(bar, '›', 'The next event (→)', () => { stage.step(1); });
   button(bar, '▶|', 'The next moment (Shift →)', () => { stage.jump(1); });
@@ -128,14 +128,17 @@ export function addPlayer(stage, signal) {
   return bar;
 }
 
-/** Over the answer and its picture the bar would only hide something. */
+/** Above the story, the bar would only hide something. */
 function away(bar, signal) {
-  const main = document.querySelector('main');
   const look = () => {
-    bar.classList.toggle('away', main !== null && main.getBoundingClientRect().top > innerHeight * 0.6);
+    const story = document.querySelector('.variant.chosen');
+    bar.classList.toggle('away', story !== null && story.getBoundingClientRect().top > innerHeight * 0.6);
   };
   addEventListener('scroll', look, { passive: true, signal });
   addEventListener('resize', look, { passive: true, signal });
+  const size = new ResizeObserver(look);
+  size.observe(document.body);
+  atEnd(signal, () => { size.disconnect(); });
   look();
 }
 
@@ -296,7 +299,7 @@ function keys(stage, signal) {
     const slides = tag === 'INPUT' && event.target.type === 'range';
     const presses = tag === 'BUTTON' || tag === 'SUMMARY' || tag === 'INPUT' || tag === 'A';
     const acts = {
-      ' ': presses ? null : () => { stage.play(!stage.playing); },
+      ' ': presses ? null : () => { stage.play(!stage.playing, true); },
       'ArrowRight': slides ? null : () => event.shiftKey ? stage.jump(1) : stage.step(1),
       'ArrowLeft': slides ? null : () => event.shiftKey ? stage.jump(-1) : stage.step(-1),
       'n' () { turn(stage, 1); },

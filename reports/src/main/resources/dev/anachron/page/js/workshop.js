@@ -2,7 +2,7 @@
 import { addEditor } from './editor.js';
 import { make, press } from './elements.js';
 import { spanText } from './film.js';
-import { beforeAndNow, howOften, shareText, survey, whenIdle } from './outcomes.js';
+import { howOften, shareText, survey, whenIdle } from './outcomes.js';
 import { copyText } from './page.js';
 import { session } from './session.js';
 import { simulator } from './simulator.js';
@@ -123,6 +123,10 @@ function seen(box) {
   });
 }
 
+function subjectOfPage() {
+  return document.querySelector('header.answer').getAttribute('data-subject');
+}
+
 class Workshop {
   constructor(experiment) {
     /** @type {?Element} */
@@ -138,6 +142,7 @@ class Workshop {
     /** @type {?AbortSignal} */
     this.signal = null;
     this.experiment = experiment;
+    this.originalSubject = subjectOfPage();
     this.fold = document.createElement('details');
     this.fold.className = 'workshop fold';
     this.fold.toggleAttribute('open', Boolean(experiment.original.editing));
@@ -151,7 +156,6 @@ class Workshop {
     this.tools = make(this.box, 'div', 'tools');
     this.odds = make(this.box, 'p', 'odds');
     this.odds.setAttribute('role', 'status');
-    this.compared = make(this.box, 'div', 'compared scroll');
     this.seedTools();
     addEditor(this.box, experiment);
     // The first runs are slow, since the browser still compiles the simulator. So they happen while the reader reads.
@@ -205,6 +209,7 @@ class Workshop {
       control.knob = knob;
       return control;
     });
+    this.legend.hidden = !experiment.knobs.some(knob => knob.scale);
   }
 
   update() {
@@ -243,35 +248,6 @@ class Workshop {
         : 'The page shows what you changed.';
   }
 
-  /** What the changes did to each variant. */
-  compare() {
-    const box = this.compared;
-    box.replaceChildren();
-    if (this.experiment.isOriginal()) {
-      return Promise.resolve();
-    }
-    return beforeAndNow(this.experiment).then(rows => {
-      const differing = rows.filter(row => row.before.full !== row.now.full);
-      box.replaceChildren();
-      if (differing.length === 0) {
-        make(box, 'p', 'note', 'Every variant comes out as in the original.');
-        return;
-      }
-      const table = make(box, 'table');
-      const head = make(make(table, 'thead'), 'tr');
-      ['Variant', 'Original', 'Now'].forEach(title => {
-        make(head, 'th', '', title).scope = 'col';
-      });
-      const body = make(table, 'tbody');
-      differing.forEach(row => {
-        const line = make(body, 'tr');
-        make(line, 'th', '', row.variant).scope = 'row';
-        make(line, 'td', '', row.before.full);
-        make(line, 'td', '', row.now.full);
-      });
-    }, () => { /* the strips say what is wrong, or something else was wanted meanwhile */ });
-  }
-
   /** Fills the strips for the variant on the screen. */
   look() {
     const experiment = this.experiment;
@@ -293,7 +269,9 @@ class Workshop {
           + about + '. Solid: something went wrong.';
       }
     };
-    Promise.all([this.compare(), this.seen]).then(() => this.surveyed === key ? survey(experiment, variant, tell) : null);
+    // Knobs compare the same number as the cards. Without cards they keep theirs, and so show that harm is gone.
+    const subject = session.stage.films.length > 1 || experiment.isEdited() ? subjectOfPage() : this.originalSubject;
+    this.seen.then(() => this.surveyed === key ? survey(experiment, variant, subject, tell) : null);
   }
 
   /** How often it comes out like this. */

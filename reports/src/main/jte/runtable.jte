@@ -1,0 +1,24 @@
+@import dev.anachron.answer.RunTable
+@import dev.anachron.page.TableLayout
+@param RunTable table
+<div class="run-table">
+@for(var part : table.parts())
+!{var layout = new TableLayout(part);}
+!{var phone = layout.onPhone();}
+<div class="scroll" tabindex="0" role="group" aria-label="${String.join(", ", part.headings())}"><table class="${phone.style()}">
+<thead><tr>@for(int i = 0; i < part.headings().size(); i++)<th scope="col" class="${layout.style(i)}">${part.headings().get(i)}</th>@endfor</tr></thead>
+<tbody>
+@for(int row = 0; row < part.rows().size(); row++)
+!{var cells = part.rows().get(row);}
+@if(phone != TableLayout.Phone.COLUMNS && !cells.get(0).isEmpty())<tr class="name"><th colspan="${cells.size()}" data-label="${part.headings().get(0)}">${cells.get(0)}</th></tr>@endif
+<tr class="${cells.get(0).isEmpty() ? null : "first"}">@for(int i = 0; i < cells.size(); i++)<td class="${layout.style(i)}" data-label="${part.headings().get(i)}">@if(part.showsHarm(row, i))<strong class="harm">${cells.get(i)}</strong>@else${cells.get(i)}@endif</td>@endfor</tr>
+@endfor
+</tbody></table></div>
+@endfor
+<div class="remarks">
+@for(var line : table.common().lines())
+<p>@for(var piece : line)@if(piece.harm())<strong class="harm">${piece.text()}</strong>@else${piece.text()}@endif@endfor</p>
+@endfor
+@if(!table.notes().isEmpty())<p class="note">${String.join(" ", table.notes())}</p>@endif
+</div>
+</div>
