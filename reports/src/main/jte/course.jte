@@ -35,7 +35,7 @@
 <p class="story">Each runs many seeds and settings, and draws its answer as a curve.</p>
 <ul class="sayings">
 @for(var experiment : page.experiments())
-<li><strong><a href="${experiment.file()}">${experiment.question()}</a></strong><details><summary>Answer</summary><p>${experiment.answer()}</p></details></li>
+<li><strong><a href="${experiment.file()}">${experiment.question()}</a></strong>@if(!experiment.story().isEmpty())<details><summary>What happens</summary><p>${experiment.story()}</p></details>@endif</li>
 @endfor
 </ul>
 </section>

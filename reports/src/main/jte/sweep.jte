@@ -20,15 +20,22 @@
 <h1>${page.question()}</h1>
 !{var story = page.summary().design().story();}
 @if(!story.text().isEmpty())<p class="lead">${story.text()}</p>@endif
-<p class="${story.text().isEmpty() ? "lead" : "cast"}">${page.answer()} <span class="second">@if(page.isJudged())@template.badge(badge = page.met()) @endif${page.summary().winners().orElse("")}</span></p>
+@if(page.isJudged())<p class="cast">@template.badge(badge = page.met()) ${page.answer().meetingExpectations().orElse("")}</p>@endif
 </header>
 <main>
 !{var charts = page.charts();}
-@template.sweepcharts(charts = charts)
+@template.sweepcharts(charts = charts.stream().limit(1).toList())
+<section id="answer">
+<h2>The numbers</h2>
+@template.runtable(table = page.table())
+@for(var caveat : page.answer().caveats())<p>${caveat}</p>
+@endfor
 @for(var variant : story.variants())<p class="cast">${variant}</p>
 @endfor
-@for(var idle : page.summary().idle().entrySet())<p class="note">${idle.getKey()} ran the very same as ${idle.getValue()}: the value has no effect, or the variant sets its own.</p>
+@for(var replay : page.answer().replay().stream().toList())<p>${replay.introduction()} <code>${replay.command()}</code></p>
 @endfor
+</section>
+@template.sweepcharts(charts = charts.stream().skip(1).toList())
 @if(!page.failures().isEmpty())<section id="failures">
 <h2>Runs that did not come to their end</h2>
 <ul>
@@ -38,17 +45,11 @@
 </section>@endif
 <section>
 <h2>Details</h2>
-<details class="more" id="answer" open="${charts.isEmpty() || page.answer().isEmpty()}"><summary><h3>Results</h3></summary>
-<p class="note">Each number is a mean over the seeds. Its interval contains the true mean in about 95 of 100 such sweeps. Percentiles count requests without an answer as the slowest.</p>
-@for(var table : page.tables())
-<div class="scroll" tabindex="0"><table class="sweep results">
-<thead><tr>@for(var heading : table.headings())<th scope="col">${heading}</th>@endfor<th scope="col">typical run</th></tr></thead>
-<tbody>
-@for(var row : table.rows())
-<tr>@for(var field : row.fields())<td>${field}</td>@endfor<td><code>${row.command()}</code></td></tr>
+<details class="more" id="typical"><summary><h3>A typical run of each setting</h3></summary>
+<ul>
+@for(var one : page.typicalRuns())<li>${page.answer().name(one.tally())}: <code>${one.typical()}</code></li>
 @endfor
-</tbody></table></div>
-@endfor
+</ul>
 </details>
 <details class="more" id="promises"><summary><h3>How often was a promise broken?</h3></summary>
 @if(page.promises().isEmpty())<p>No run broke any.</p>@endif
@@ -108,7 +109,7 @@
 </section>
 </main>
 <footer>
-<p class="facts"><span>${page.runs()}, seeds ${page.seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
+<p class="facts"><span>${page.runs()}, seeds ${page.answer().seeds()}</span><span>version <b>${page.version()}</b></span><span class="again"><code id="command">${page.summary().design().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span></p>
 </footer>
 @template.script(inlined = inlined)
 </body>

@@ -33,15 +33,15 @@ final class OutcomeTable {
     }
 
     Table table() {
-        return Table.of(
+        Table all = Table.of(
                 Stream.concat(nameColumns.stream(), differing.keySet().stream()).toList(),
                 IntStream.range(0, differing.isEmpty() ? 0 : names.size())
                         .mapToObj(row -> Stream.concat(
                                         names.get(row).stream(),
                                         differing.values().stream().map(cells -> cells.get(row)))
-                                .toList())
-                        .toList());
-    }
+                                .toList()) .toList());
+ return new Table(all.headings(), all.rows(), Math.min(all.texts(), nameColumns.size()), all.marks());
+ }
 
     /** @param plural what the rows are, such as {@code variants} */
     RunTable.Common common(String plural) {

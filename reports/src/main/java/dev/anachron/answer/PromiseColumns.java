@@ -1,5 +1,7 @@
 package dev.anachron.answer;
 
+import dev.anachron.report.BrokenPromises;
+
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Digits;
@@ -52,21 +54,8 @@ record PromiseColumns(Report report) {
         table.add(Column.words(heading), report.variants().stream().map(cell).toList());
     }
 
-    /** The main violation. Any stale read breaks linearizability, so beside that it names the anomalies of a client's own session. */
     private List<String> broken(Judged judged) {
-        List<String> all = Findings.names(judged.findings(), Status.INVALID);
-        List<String> main = Stream.concat(
-                        report.summary().variant(judged).violations().stream()
-                                .map(Finding::checker)
-                                .filter(all::contains),
-                        all.stream())
-                .limit(1)
-                .toList();
-        return Stream.concat(
-                        main.stream(),
-                        Harm.OF_SESSIONS.stream()
-                                .filter(one -> main.contains("linearizable") && all.contains(one)))
-                .toList();
+        return BrokenPromises.of(judged, report.summary().variant(judged).violations());
     }
 
     private String brokenText(Judged judged) {

@@ -100,8 +100,7 @@ record RequestTable(Report report) {
                         : Cell.EMPTY);
     }
 
-    static Cell latency(Quantiles.Sample sample) {
-        return Cell.of((sample.over() ? "> " : "")
-                + Quantiles.Sample.of(sample.nanos()).text());
+    private static Cell latency(Quantiles.Sample sample) {
+        return Cell.of(sample.shortText());
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * Rows of texts under headings. A first cell is empty if it equals the one above.
  *
- * @param texts the number of leading columns that hold words
+ * @param texts the number of leading columns that say what a row is about
  */
 public record Table(List<String> headings, List<List<String>> rows, int texts, Marks marks) {
     /** What a column holds. A narrow page may omit minor numbers. */
@@ -82,6 +82,10 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
     /** A table of words alone. */
     public static Table ofWords(List<List<Cell>> rows, String... headings) {
         return of(Stream.of(headings).map(Column::words).toList(), rows);
+    }
+
+    Table firstRows(int most) {
+        return new Table(headings, rows.subList(0, Math.min(most, rows.size())), texts, marks);
     }
 
     public Kind kind(int column) {

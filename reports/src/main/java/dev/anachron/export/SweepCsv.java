@@ -46,7 +46,7 @@ public final class SweepCsv {
     private static List<Column> columns(Summary summary) {
         List<Column> columns = new ArrayList<>();
         columns.add(new Column("variant", (cell, run) -> Csv.text(cell.variant())));
-        for (Factor factor : summary.topic().factors()) {
+        for (Factor factor : summary.variables().factors()) {
             columns.add(new Column(
                     heading(factor.path(), factor.unit()),
                     (cell, run) -> factor.isNumeric()

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.report.Findings;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.register.ReadsOfRegisters;
@@ -26,11 +28,8 @@ public record Badge(String style, String glyph, String word) {
     }
 
     public static Badge of(Status status) {
-        return switch (status) {
-            case VALID -> good("holds");
-            case UNKNOWN -> open("undecided");
-            case INVALID -> bad("violated");
-        };
+        String word = Findings.word(status);
+ return switch (status) { case VALID -> good(word); case UNKNOWN -> open(word); case INVALID -> bad(word); };
     }
 
     static Badge of(SearchOutcome outcome) {

@@ -61,7 +61,7 @@ public record SiteView(
     public record BreakIt(String name, String file, String title, String task) {}
 
     /** The page of a scenario's own sweep. */
-    public record Experiment(String file, String question, String answer) {}
+    public record Experiment(String file, String question, String story) {}
 
     /** A part of the course. */
     public record Chapter(String title, List<Step> steps) {

@@ -1,5 +1,19 @@
 package dev.anachron.page;
 
+import dev.anachron.answer.SweepTable;
+
+import java.util.Optional;
+
+import dev.anachron.picture.figure.FigureGrid;
+
+import java.util.LinkedHashMap;
+
+import dev.anachron.picture.view.sweep.SweepOverview;
+
+import dev.anachron.answer.RunTable;
+
+import dev.anachron.sweep.Estimate;
+
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checkers;
@@ -10,16 +24,15 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.report.SearchOutcome;
-import dev.anachron.sweep.AnswerTable;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.SweepAnswer;
+import dev.anachron.answer.SweepAnswer;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Tally.Came;
+import dev.anachron.sweep.Tally.ExpectationResult;
 import dev.anachron.sweep.Tally.Example;
 import dev.anachron.sweep.Tally.Seeds;
 import java.util.ArrayList;
@@ -59,7 +72,9 @@ public record SweepView(
 
     private static final double WIDTH = 300;
 
-    /** Further differences are only in the summary. */
+    private static final int ROWS_AT_MOST = 500;
+
+ /** Further differences are only in the summary. */
     private static final int PAIRS_AT_MOST = 200;
 
     /** A promise with the frequency of its violations in each cell. */
@@ -150,22 +165,34 @@ public record SweepView(
     }
 
     public String question() {
-        return summary.topic().question().isEmpty() ? title() : summary.topic().question();
+        return summary.variables().question().isEmpty() ? title() : summary.variables().question();
     }
 
-    public String answer() {
-        return SweepAnswer.of(summary.curves());
+    public SweepAnswer answer() {
+        return new SweepAnswer(summary);
     }
 
-    public List<AnswerTable> tables() {
-        return summary.curves().asked().stream()
-                .map(curve -> AnswerTable.of(curve, Checkers.all().size()))
-                .toList();
+    public RunTable table() {
+        return SweepTable.of(summary, ROWS_AT_MOST, "sweep.csv has every run");
     }
 
-    /** Draws each chart as SVG, the answer first. */
+    /** The median run of each setting, or one that broke the promise. */
+    public List<Estimate> typicalRuns() {
+        return summary.curves().answer().estimates().stream().limit(ROWS_AT_MOST).toList();
+    }
+
+    /** Draws the overview and the curves that the scenario asks for, the main picture first. */
     public List<Drawn> charts() {
-        return drawn(SweepCharts.belowAnswer(summary));
+        Map<String, Figure> curves = new LinkedHashMap<>(SweepCharts.belowAnswer(summary));
+        boolean overviewFirst = SweepCharts.first(summary).equals("overview");
+        Optional<FigureGrid> overview = SweepOverview.of(summary, "");
+        if (overviewFirst && overview.isPresent() && summary.variables().also().isEmpty()) {
+            curves.clear();
+        }
+        List<Drawn> all = new ArrayList<>(drawn(curves));
+        overview.ifPresent(grid -> all.add(overviewFirst ? 0 : all.size(), new Drawn("Overview",
+                Svg.render(grid.drawing(SweepCharts.source(summary)), "overview"), Svg.render(grid.stacked(), "narrow-overview"))));
+        return all;
     }
 
     public List<Drawn> latencyCharts() {
@@ -194,13 +221,6 @@ public record SweepView(
         return summary.design().scenario() + " over " + Counts.of(summary.seeds(), "seed");
     }
 
-    /** Names the seeds, for example {@code 1..200}. */
-    public String seeds() {
-        long first = summary.design().seed(0);
-        return summary.seeds() == 0
-                ? "none"
-                : first + ".." + summary.design().seed(summary.seeds() - 1);
-    }
 
     public String runs() {
         return Counts.of(summary.runs(), "run");
@@ -242,7 +262,7 @@ public record SweepView(
     }
 
     /** The number of runs that broke a promise, with the share and its interval. */
-    public static String said(Tally tally, String promise) {
+    private static String said(Tally tally, String promise) {
         Share share = tally.violated(promise);
         if (share.of() == 0) {
             return "no run";
@@ -263,22 +283,22 @@ public record SweepView(
     }
 
     private static Stream<Expectation> expectations(Tally tally) {
-        return tally.expectations().stream().map(came -> expectation(tally, came));
+        return tally.expectations().stream().map(result -> expectation(tally, result));
     }
 
-    private static Expectation expectation(Tally tally, Came came) {
-        String said = "met with " + came.met() + " of " + came.runs()
+    private static Expectation expectation(Tally tally, ExpectationResult result) {
+        String said = "met with " + result.met() + " of " + result.runs()
                 + " seeds"
-                + (came.undecided().count() > 0
-                        ? ", undecided with " + came.undecided().count()
+                + (result.undecided().count() > 0
+                        ? ", undecided with " + result.undecided().count()
                         : "");
         return new Expectation(
                 tally.cell().title(),
-                came.expected().text(),
-                came.expected().sometimes() ? "with some seed" : "with every seed",
-                Badge.of(came.outcome()),
+                result.expected().text(),
+                result.expected().sometimes() ? "with some seed" : "with every seed",
+                Badge.of(result.outcome()),
                 said,
-                Runs.of(came.unmet()));
+                Runs.of(result.unmet()));
     }
 
     private static List<Numbers> numbers(List<Tally> tallies) {

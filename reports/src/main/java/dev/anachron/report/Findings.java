@@ -127,4 +127,13 @@ public final class Findings {
                         .map(Measured::text))
                 .orElse(Texts.NOTHING);
     }
+
+    /** A verdict in the words of {@code expect}. */
+    public static String word(Status status) {
+        return switch (status) {
+            case VALID -> "holds";
+            case UNKNOWN -> "undecided";
+            case INVALID -> "violated";
+        };
+    }
 }

@@ -50,12 +50,7 @@ public record GroupNumbers(
     /** The first client of each entry of {@code clients} that sent a request, by the entry's name. */
     public static Map<String, Setup.ClientPlan> firstMembers(Judged judged) {
         Setup setup = judged.variant().setup();
-        Map<NodeId, String> groups = new HashMap<>();
-        setup.measuring().groups().forEach((name, members) -> {
-            if (isCounted(name, members)) {
-                members.forEach(member -> groups.put(member, name));
-            }
-        });
+        Map<NodeId, String> groups = countedClients(setup);
         Map<String, Setup.ClientPlan> first = new LinkedHashMap<>();
         for (Setup.ClientPlan client : setup.clients()) {
             NodeId id = client.settings().id();
@@ -64,6 +59,17 @@ public record GroupNumbers(
             }
         }
         return first;
+    }
+
+    /** The name of its group for each client that a {@code count} made. */
+    public static Map<NodeId, String> countedClients(Setup setup) {
+        Map<NodeId, String> groups = new HashMap<>();
+        setup.measuring().groups().forEach((name, members) -> {
+            if (isCounted(name, members)) {
+                members.forEach(member -> groups.put(member, name));
+            }
+        });
+        return groups;
     }
 
     /** The regions with clients, or the empty name if some clients are in none. */

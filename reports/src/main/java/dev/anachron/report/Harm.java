@@ -1,5 +1,7 @@
 package dev.anachron.report;
 
+import java.util.stream.IntStream;
+
 import dev.anachron.base.Command;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
@@ -84,6 +86,11 @@ public record Harm(String subject) {
                 .filter(subject -> happened(judged, subject))
                 .map(Harm::new)
                 .toList();
+    }
+
+    /** The place of a promise among all kinds of harm. */
+    static int rank(String promise) {
+        return IntStream.range(0, ORDER.size()).filter(i -> MeasureWords.toldBy(ORDER.get(i)).equals(promise)).findFirst().orElse(ORDER.size());
     }
 
     private static boolean happened(Judged judged, String subject) {

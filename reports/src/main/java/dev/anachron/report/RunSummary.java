@@ -25,6 +25,11 @@ public record RunSummary(String subject, String promise, int main, List<VariantS
                 variants);
     }
 
+    /** The measure or promise that a scenario's question is about. */
+    public static String subjectOf(Scenario scenario) {
+        return Subjects.of(scenario);
+    }
+
     public VariantSummary variant(Judged judged) {
         return variants.stream()
                 .filter(one -> one.name().equals(judged.variant().name()))

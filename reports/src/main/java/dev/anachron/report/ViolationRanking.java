@@ -27,11 +27,20 @@ final class ViolationRanking {
     private ViolationRanking() {}
 
     static List<Finding> of(Judged judged, String subject) {
+        return ranked(judged, subject, judged.limits());
+    }
+
+    /** Leaves out the limits, whose examples take time to find. */
+    static List<Finding> ofPromises(Judged judged, String subject) {
+        return ranked(judged, subject, List.of());
+    }
+
+    private static List<Finding> ranked(Judged judged, String subject, List<Finding> limits) {
         List<Harm> harm = Harm.of(judged);
         List<String> gravestFirst = harm.stream().map(Harm::promise).toList();
         return Stream.concat(
                         judged.findings().stream().filter(Findings::isProven),
-                        judged.limits().stream())
+                        limits.stream())
                 .sorted(Comparator.comparing((Finding one) -> reason(one, judged, subject, harm))
                         .thenComparing(one -> !one.checker().equals(MeasureWords.toldBy(subject)))
                         .thenComparing(one -> !gravestFirst.contains(one.checker()))

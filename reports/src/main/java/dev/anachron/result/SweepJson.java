@@ -1,5 +1,7 @@
 package dev.anachron.result;
 
+import dev.anachron.sweep.TableNumbers;
+
 import dev.anachron.base.Digits;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.SelectedMeasure;
@@ -23,9 +25,9 @@ import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Story;
 import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.SweepAnswer;
+import dev.anachron.answer.SweepAnswer;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Tally.Came;
+import dev.anachron.sweep.Tally.ExpectationResult;
 import dev.anachron.sweep.Tally.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -105,13 +107,21 @@ public final class SweepJson {
                             .put("text", one.text())
                             .put("onlyIfAll", one.onlyIfAll()));
         }
-        JsonArray unmet = node.putArray("unmet");
-        for (Unmet one : ran.unmet()) {
+        if (!ran.table().equals(TableNumbers.NONE)) { put(node.putObject("table"), ran.table()); }
+ JsonArray unmet = node.putArray("unmet"); for (Unmet one : ran.unmet()) {
             JsonObject expectation = unmet.addObject();
             expectation.put("expect", one.expect());
             expectation.put("measured", one.measured());
             expectation.put("undecided", one.undecided());
         }
+    }
+
+    private static void put(JsonObject node, TableNumbers table) {
+        table.clients().forEach(node.putArray("clients")::add);
+        JsonObject numbers = node.putObject("numbers");
+        table.numbers().forEach((name, number) -> numbers.set(name, number(number)));
+        table.atLeast().forEach(node.putArray("atLeast")::add);
+        table.broke().forEach(node.putArray("broke")::add);
     }
 
     private static JsonValue number(double number) {
@@ -144,10 +154,8 @@ public final class SweepJson {
     }
 
     private static Ran ran(JsonNode node) {
-        SortedMap<String, Double> measures = new TreeMap<>();
-        node.required("measures")
-                .properties()
-                .forEach(measure -> measures.put(measure.getKey(), number(measure.getValue())));
+        SortedMap<String, Double> measures = numbers(node.required("measures"));
+ JsonNode table = node.path("table");
         SortedMap<String, Latencies> latencies = new TreeMap<>();
         node.path("latencies")
                 .properties()
@@ -192,7 +200,14 @@ public final class SweepJson {
                 texts(node.path("held")),
                 latencies,
                 caveats,
-                new RunMarks(texts(node.path("atLeast")), failures));
+                new RunMarks(texts(node.path("atLeast")), failures),
+ new TableNumbers(texts(table.path("clients")), numbers(table.path("numbers")), texts(table.path("atLeast")), texts(table.path("broke"))));
+    }
+
+    private static SortedMap<String, Double> numbers(JsonNode object) {
+        SortedMap<String, Double> numbers = new TreeMap<>();
+        object.properties().forEach(one -> numbers.put(one.getKey(), number(one.getValue())));
+        return numbers;
     }
 
     private static double number(JsonNode node) {
@@ -218,7 +233,7 @@ public final class SweepJson {
         node.put("format", FORMAT);
         node.set("sweep", design(design));
         node.put("met", summary.outcome() == SearchOutcome.MET);
-        node.put("answer", SweepAnswer.of(summary.curves()));
+        node.put("answer", new SweepAnswer(summary).text());
         node.put("seeds", summary.seeds());
         node.put("runs", summary.runs());
         node.put("failed", summary.failed());
@@ -325,7 +340,7 @@ public final class SweepJson {
                 .forEach((name, spread) ->
                         measures.set(name, spread(spread).put("atLeast", tally.lowerBounds(name))));
         JsonArray expectations = node.putArray("expectations");
-        tally.expectations().forEach(came -> expectations.add(came(came)));
+        tally.expectations().forEach(result -> expectations.add(result(result)));
         return node;
     }
 
@@ -352,14 +367,14 @@ public final class SweepJson {
         return node;
     }
 
-    private static JsonObject came(Came came) {
+    private static JsonObject result(ExpectationResult result) {
         JsonObject node = new JsonObject();
-        node.put("expect", came.expected().text());
-        node.put("sense", came.expected().sometimes() ? "sometimes" : "always");
-        node.put("met", came.outcome() == SearchOutcome.MET);
-        node.put("metBy", came.met());
-        node.set("unmet", seeds(came.unmet()));
-        node.set("undecided", seeds(came.undecided()));
+        node.put("expect", result.expected().text());
+        node.put("sense", result.expected().sometimes() ? "sometimes" : "always");
+        node.put("met", result.outcome() == SearchOutcome.MET);
+        node.put("metBy", result.met());
+        node.set("unmet", seeds(result.unmet()));
+        node.set("undecided", seeds(result.undecided()));
         return node;
     }
 

@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A quantity in every cell of a sweep. */
-public record Curve(Topic topic, Quantity quantity, List<Estimate> estimates) {
+public record Curve(Variables variables, Quantity quantity, List<Estimate> estimates) {
     /** The estimates that differ only in the setting on the axis, in its order, by the name of their line. */
     public Map<String, List<Estimate>> lines() {
         Map<String, List<Estimate>> lines = new LinkedHashMap<>();
-        Optional<Factor> axis = topic.axis();
+        Optional<Factor> axis = variables.axis();
         estimates.forEach(one -> lines.computeIfAbsent(
                         name(one.cell(), factor -> !axis.equals(Optional.of(factor))),
                         unused -> new ArrayList<>())
@@ -44,17 +44,12 @@ public record Curve(Topic topic, Quantity quantity, List<Estimate> estimates) {
     private String name(Cell cell, Predicate<Factor> named) {
         return Stream.concat(
                         hasVariants() ? Stream.of(cell.variant()) : Stream.empty(),
-                        topic.factors().stream()
+                        variables.factors().stream()
                                 .filter(named)
                                 .map(factor -> factor.at(factor.value(cell))))
                 .collect(Collectors.joining(", "));
     }
 
-    /** The path without the sections that go without saying. */
-    static String shortPath(Factor factor) {
-        return factor.path()
-                .replaceFirst("^(cluster\\.settings|cluster|clients|network\\.between)\\.", "");
-    }
 
     /** The means that can be drawn. */
     public DoubleSummaryStatistics means() {

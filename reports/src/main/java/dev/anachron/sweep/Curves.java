@@ -1,5 +1,15 @@
 package dev.anachron.sweep;
 
+import java.util.Objects;
+
+import dev.anachron.report.BrokenPromises;
+
+import java.util.LinkedHashMap;
+
+import java.util.function.Function;
+
+import java.util.Map;
+
 import dev.anachron.check.measure.Waits;
 
 import java.util.ArrayList;
@@ -11,10 +21,11 @@ import java.util.stream.Stream;
 /**
  * The curves of a sweep.
  *
- * @param asked that of the answer, and then those of {@link Topic#also}
+ * @param asked that of the answer, and then those of {@link Variables#also}
  * @param latency that of the answer if it is a latency, and otherwise a median
+ * @param all by their names, with those of the table
  */
-public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve staleness) {
+public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve staleness, Map<String, Curve> all) {
     /** A typical run is chosen among this many. */
     private static final int CANDIDATES = 1000;
 
@@ -22,65 +33,54 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
         return asked.get(0);
     }
 
-    static Curves of(Topic topic, List<Tally> tallies, Summary.Runs runs) {
+    static Curves of(Variables variables, List<Tally> tallies, Summary.Runs runs) {
         boolean reads = tallies.stream().anyMatch(one -> one.latencies(true).isPresent());
         String median = "latency." + Latencies.kind(reads) + ".p50";
         List<String> asked = Stream.concat(
                         Stream.of(
-                                topic.about().isEmpty()
+                                variables.about().isEmpty()
                                         ? subject(tallies).orElse(median)
-                                        : topic.about()),
-                        topic.also().stream())
+                                        : variables.about()),
+                        variables.also().stream())
                 .distinct()
                 .toList();
-        List<Curve> all = Stream.concat(
-                        asked.stream(),
-                        Stream.of(
-                                asked.stream()
-                                        .filter(Waits::isLatency)
-                                        .findFirst()
-                                        .orElse(median),
-                                "throughput",
-                                asked.stream()
-                                        .filter(one -> one.startsWith("stale"))
-                                        .findFirst()
-                                        .orElse("stale-share")))
-                .map(name -> new Curve(topic, topic.quantity(name), new ArrayList<>()))
-                .toList();
-        tallies.forEach(tally -> add(tally, runs, all));
-        return new Curves(
-                all.subList(0, asked.size()),
-                all.get(asked.size()),
-                all.get(asked.size() + 1),
-                all.get(asked.size() + 2));
+        String latency = asked.stream().filter(Waits::isLatency).findFirst().orElse(median);
+        String staleness = asked.stream().filter(one -> one.startsWith("stale")).findFirst().orElse("stale-share");
+        Map<String, Curve> all = new LinkedHashMap<>();
+        Function<String, Curve> curve = name -> all.computeIfAbsent(name, unused -> new Curve(variables, variables.quantity(name), new ArrayList<>()));
+        Stream.concat(TableNumbers.OF_SETTINGS.stream(), tallies.stream().flatMap(one -> TableNumbers.ofClients(one.clients()))).forEach(name -> all.put(name, curve.apply(name)));
+        Curves curves = new Curves(asked.stream().map(curve).toList(), curve.apply(latency), curve.apply("throughput"), curve.apply(staleness), all);
+        tallies.forEach(tally -> add(tally, runs, List.copyOf(all.values())));
+        return curves;
     }
 
-    /** Without {@code about}: the first expectation, or else the strongest promise that broke. */
+    /** The curve of one of the {@link TableNumbers}. */
+    public Curve ofTable(String measure, String clients) {
+        return Objects.requireNonNull(all.get(TableNumbers.selected(measure, clients)));
+    }
+
+    /** Without {@code about}: the first expectation, or else the gravest promise that broke. */
     private static Optional<String> subject(List<Tally> tallies) {
         return Stream.concat(
                         tallies.stream()
                                 .flatMap(one -> one.cell().expectations().stream())
                                 .map(one -> one.written().subject()),
-                        Remarks.strongest(tallies.stream()
-                                        .flatMap(one -> one.violated().keySet().stream())
-                                        .distinct()
-                                        .toList())
-                                .stream())
+                        tallies.stream().flatMap(one -> one.mainlyBroken().keySet().stream()).sorted(BrokenPromises.gravestFirst()))
                 .findFirst();
     }
 
     private static void add(Tally tally, Summary.Runs runs, List<Curve> curves) {
         List<DoubleStream.Builder> values =
                 curves.stream().map(one -> DoubleStream.builder()).toList();
-        List<String> replays = new ArrayList<>();
+        long[] lowerBounds = new long[curves.size()];
+ List<String> replays = new ArrayList<>();
         try (Stream<RunLine> lines = runs.of(tally.cell())) {
             lines.forEach(line -> {
                 for (int i = 0; i < curves.size(); i++) {
-                    values.get(i)
-                            .add(
-                                    line.ending() instanceof RunLine.Ran ran
-                                            ? curves.get(i).quantity().in(ran, tally)
-                                            : Double.NaN);
+                    if (line.ending() instanceof RunLine.Ran ran) {
+ values.get(i).add(curves.get(i).quantity().in(ran, tally));
+ lowerBounds[i] += curves.get(i).quantity().isLowerBoundIn(ran) ? 1 : 0;
+ } else { values.get(i).add(Double.NaN); }
                 }
                 if (replays.size() < CANDIDATES) {
                     replays.add(line.replay());
@@ -93,8 +93,7 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
                     .add(new Estimate(
                             curves.get(i).quantity(),
                             tally,
-                            values.get(i).build().toArray(),
-                            replays));
+                            values.get(i).build().toArray(), lowerBounds[i], replays));
         }
     }
 }

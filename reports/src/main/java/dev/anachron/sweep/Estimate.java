@@ -14,13 +14,11 @@ import java.util.stream.IntStream;
 
 /** A quantity in one cell: its mean over the seeds with a 95 % interval, Student's for measures and Wilson's for chances. */
 public final class Estimate {
-    /** A client that waits sends few requests, so a long outage can hide behind few failures. */
-    static final double MOSTLY_SERVED = 0.8;
+    
 
     private final Quantity quantity;
     private final Tally tally;
-    /** By seed; NaN for a run that does not tell. */
-    private final double[] values;
+    private final long lowerBounds;
 
     private final Moments finite = new Moments();
     private final Share broken;
@@ -28,11 +26,17 @@ public final class Estimate {
     private final boolean signed;
     private final String typical;
 
-    /** @param replays the commands of the first runs */
-    Estimate(Quantity quantity, Tally tally, double[] values, List<String> replays) {
+    /**
+     * Sums up the runs of a cell.
+     *
+     * @param values by seed; NaN for a run that does not tell
+     * @param lowerBounds the number of values that are lower bounds
+     * @param replays the commands of the first runs
+     */
+    Estimate(Quantity quantity, Tally tally, double[] values, long lowerBounds, List<String> replays) {
         this.quantity = quantity;
         this.tally = tally;
-        this.values = values;
+        this.lowerBounds = lowerBounds;
         DoubleStream.of(values).filter(Double::isFinite).forEach(finite::add);
         this.endless = DoubleStream.of(values).filter(Double::isInfinite).count();
         this.signed = DoubleStream.of(values).anyMatch(one -> one < 0);
@@ -66,13 +70,23 @@ public final class Estimate {
         return tally.cell();
     }
 
-    /** Infinite if it is so in any run, since a mean of the others would flatter. */
+    /** If a few runs have no finite value, the mean of the others is a lower bound. If most have none, that would flatter. */
     public double mean() {
-        return endless > 0 ? Double.POSITIVE_INFINITY : finite.mean();
+        return endless > finite.count() ? Double.POSITIVE_INFINITY : finite.mean();
+    }
+
+    /** The number of runs in which the true value is greater than the measured one. */
+    public long lowerBounds() {
+        return lowerBounds;
+    }
+
+    /** Whether requests got no answer that this number concerns, and does not count as an outage does. */
+    public boolean leavesRequestsOut() {
+        return !quantity.countsFailures() && tally.failures(quantity).failed() > 0;
     }
 
     public boolean hasInterval() {
-        return endless == 0 && lowerBounds() == 0 && finite.count() > (quantity.isChance() ? 0 : 1);
+        return Double.isFinite(mean()) && finite.count() > (quantity.isChance() ? 0 : 1);
     }
 
     public double low() {
@@ -94,7 +108,7 @@ public final class Estimate {
     }
 
     /** The number of runs that have a value. */
-    long measured() {
+    public long measured() {
         return finite.count() + endless;
     }
 
@@ -103,81 +117,17 @@ public final class Estimate {
         return typical;
     }
 
-    public String text() {
-        Measurement result = result();
-        return result.isAbsent() ? result.reason() : result.marked(quantity.text(mean()));
-    }
 
-    /** The value for a place that has no column of notes. */
-    String textWithFailure() {
-        return text()
-                + failure().map(why -> " (" + why + ")").orElse("")
-                + (measured() > 0 && measured() < tally.ended()
-                        ? ", from " + measured() + " of " + tally.runs() + " runs"
-                        : "");
-    }
 
     /** The mean with its marks. It is a lower bound if the value of any run is one. */
     public Measurement result() {
-        return new Measurement(mean(), lowerBounds() > 0, tally.failures(quantity));
+        FailureCount failures = tally.failures(quantity);
+ // The time until a refusal is no latency.
+ boolean dead = failures.areAll() && quantity.latency().isPresent();
+ return new Measurement(dead ? Double.NaN : mean(), lowerBounds > 0, failures);
     }
 
-    private long lowerBounds() {
-        Measure measure = quantity.measure();
-        return measure == null ? 0 : tally.lowerBounds(measure.name());
-    }
 
-    /** Why this setting counts as failing, as a clause; empty if it does not. */
-    public Optional<String> failure() {
-        FailureCount failures = result().failures();
-        double served = tally.mean("availability");
-        if (failures.areAll() || (failures.areMany() && !quantity.isOutage())) {
-            return Optional.of(failures.text());
-        } else if (tally.ended() < tally.runs()) {
-            return Optional.of((tally.runs() - tally.ended()) + " of "
-                    + Counts.of(tally.runs(), "run") + " did not finish");
-        } else if (lowerBounds() > 0) {
-            return Optional.of((lowerBounds() == tally.runs()
-                            ? "the run"
-                            : lowerBounds() + " of " + tally.runs() + " runs")
-                    + " ended first");
-        } else if (failures.failed() > 0 && served < MOSTLY_SERVED && !quantity.isOutage()) {
-            return Optional.of("clients were served only " + Digits.percent(100 * served, 0)
-                    + " % of the time");
-        }
-        return Optional.empty();
-    }
 
-    /** {@code 4.8 to 5.6}, or the reason why there is no interval. */
-    public String interval() {
-        return hasInterval()
-                ? quantity.number(low()) + " to " + quantity.number(high())
-                : endless > 0
-                        ? "in " + endless + " of " + Counts.of(measured(), "run")
-                        : lowerBounds() > 0
-                                ? "no upper end"
-                                : measured() == 1 ? "one run only" : "";
-    }
 
-    /**
-     * Whether the seeds show that it is less than the other one. Measures are compared seed by seed.
-     *
-     * @param among the number of pairs from which this one was picked
-     */
-    boolean isBelow(Estimate other, long among) {
-        if (quantity.isChance() || !hasInterval() || !other.hasInterval()) {
-            return hasInterval()
-                    && (other.hasInterval() || other.endless == other.measured())
-                    && high() < other.low();
-        }
-        Moments difference = new Moments();
-        IntStream.range(0, Math.min(values.length, other.values.length))
-                .mapToDouble(i -> other.values[i] - values[i])
-                .filter(Double::isFinite)
-                .forEach(difference::add);
-        // A reader who sees two separate intervals in the table must not be told that they are
-        // alike.
-        return (high() < other.low() || (difference.mean() > 0 && difference.isClear(among)))
-                && !text().equals(other.text());
-    }
 }

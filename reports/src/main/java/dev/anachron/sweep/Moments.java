@@ -42,8 +42,4 @@ public final class Moments {
         return deviation() / Math.sqrt((double) count);
     }
 
-    /** Whether the mean differs from zero, even if it was picked as the greatest of this many (Bonferroni). */
-    boolean isClear(long among) {
-        return count >= 2 && Student.beyond(mean / standardError(), count - 1) < RISK / among;
-    }
 }

@@ -16,11 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name as a scenario has it
  * @param measure null for the chance that the promise of this name breaks
- * @param label the author's words for it; empty for none
+ * @param label its name in tables and on axes
  */
 public record Quantity(String name, @Nullable Measure measure, String label) {
-    private static final Pattern MAXIMA = Pattern.compile(
-            ".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
+    
 
     /** A percentile "of reads" counts those without an answer, whichever measure was named. */
     public static Quantity of(String name) {
@@ -43,16 +42,9 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return OperationLatency.named(name);
     }
 
-    /** Whether it is the length of a time without service, in which failed requests are no news. */
-    boolean isOutage() {
-        return countsFailures() && unit().equals("ms");
-    }
 
-    boolean hasDeadline() {
-        return LoadNotices.OF_AVAILABILITY.contains(name);
-    }
 
-    boolean countsFailures() {
+    public boolean countsFailures() {
         return measure != null && measure.countsFailures();
     }
 
@@ -64,50 +56,28 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return measure == null;
     }
 
-    /** A noun phrase without its article. */
-    public String words() {
-        String whole = SelectedMeasure.wholeOf(name);
-        return (MAXIMA.matcher(whole).matches() ? "mean of each run's " : "")
-                + (label.isEmpty() ? usualWords(whole) : label)
-                + SelectedMeasure.suffix(name);
-    }
 
-    private String usualWords(String whole) {
-        MeasureWords words = MeasureWords.of(whole);
-        return isChance()
-                ? "chance of breaking " + whole
-                : (words.isCount() ? "number of " : "") + words.noun();
-    }
 
     public String unit() {
         return measure == null || measure.most() == 1 ? "%" : measure.unit();
     }
 
-    /** Gives the run's value in {@link #unit}; NaN if the run does not tell. */
+    /** Gives the run's value in {@link #unit}; NaN if the run does not tell. The first releases measured only answered requests. */
     double in(RunLine.Ran run, Tally cell) {
         if (measure == null) {
-            return run.violated().contains(name)
-                    ? 100
-                    : run.undecided().contains(name) || !cell.tested(name) ? Double.NaN : 0;
+            return run.violated().contains(name) ? 100 : run.undecided().contains(name) || !cell.tested(name) ? Double.NaN : 0;
         }
-        return run.measures().getOrDefault(measure.name(), Double.NaN)
-                * (measure.most() == 1 ? 100 : 1);
+        double measured = run.measures().getOrDefault(measure.name(), run.measures().getOrDefault(name, Double.NaN));
+        if (Double.isInfinite(measured)) {
+            measured = run.measures().getOrDefault(name, measured);
+        }
+        return run.table().numbers().getOrDefault(name, measured) * (measure.most() == 1 ? 100 : 1);
     }
 
-    public String text(double value) {
-        if (!Double.isFinite(value)) {
-            return Double.isNaN(value)
-                    ? "not measured"
-                    : latency().isPresent() ? "no answer" : "never";
-        }
-        return number(value) + (unit().isEmpty() || unit().startsWith("/") ? "" : " ") + unit();
+    boolean isLowerBoundIn(RunLine.Ran run) {
+        return measure != null && (run.table().atLeast().contains(name) || run.marks().atLeast().contains(measure.name())
+                || run.measures().getOrDefault(measure.name(), 0.0).isInfinite());
     }
 
-    String number(double value) {
-        return value >= 1000
-                ? Digits.grouped(Math.round(value))
-                : unit().equals("%")
-                        ? Digits.percent(value, value < 1 || value > 99 ? 2 : 1)
-                        : Digits.brief(value);
-    }
+
 }

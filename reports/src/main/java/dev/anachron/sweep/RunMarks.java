@@ -1,5 +1,7 @@
 package dev.anachron.sweep;
 
+import java.util.stream.Stream;
+
 import dev.anachron.check.Dossier;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measurement;
@@ -21,9 +23,9 @@ public record RunMarks(List<String> atLeast, SortedMap<String, FailureCount> fai
         implements Serializable {
     public static final RunMarks NONE = new RunMarks(List.of(), new TreeMap<>());
 
-    public static RunMarks of(SortedMap<String, Measurement> measures, Dossier run) {
+    public static RunMarks of(SortedMap<String, Measurement> measures, List<String> rows, Dossier run) {
         SortedMap<String, FailureCount> failures = new TreeMap<>();
-        measures.keySet().stream().map(SelectedMeasure::clientsOf).distinct().forEach(clients -> {
+        Stream.concat(measures.keySet().stream().map(SelectedMeasure::clientsOf), rows.stream()).distinct().forEach(clients -> {
             failures.put(key(true, clients), FailureCount.of(run, true, clients));
             failures.put(key(false, clients), FailureCount.of(run, false, clients));
         });
@@ -37,6 +39,6 @@ public record RunMarks(List<String> atLeast, SortedMap<String, FailureCount> fai
 
     /** The kind, and the clients unless all count: {@code write@europe}. */
     static String key(boolean reads, String clients) {
-        return Latencies.kind(reads) + (clients.isEmpty() ? "" : "@" + clients);
+        return TableNumbers.selected(Latencies.kind(reads), clients);
     }
 }

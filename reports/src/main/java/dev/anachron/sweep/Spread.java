@@ -19,6 +19,7 @@ public final class Spread {
 
     private final Moments moments = new Moments();
     private long endless;
+ private boolean whole = true;
     private double least = Double.POSITIVE_INFINITY;
     private double most = Double.NEGATIVE_INFINITY;
 
@@ -29,6 +30,7 @@ public final class Spread {
             return;
         }
         moments.add(number);
+ whole &= number == Math.rint(number);
         least = Math.min(least, number);
         most = Math.max(most, number);
         long units = Math.round(Math.max(0, number) * UNITS_IN_ONE);
@@ -80,7 +82,8 @@ public final class Spread {
         for (Map.Entry<Long, Long> bucket : histogram.entrySet()) {
             left -= bucket.getValue();
             if (left <= 0) {
-                return Math.max(least, Math.min(most, bucket.getKey() / UNITS_IN_ONE));
+                double top = bucket.getKey() / UNITS_IN_ONE;
+ return Math.max(least, Math.min(most, whole ? Math.floor(top) : top));
             }
         }
         return most;

@@ -28,7 +28,7 @@ public record Summary(
         List<Paired> pairs,
         List<Paired> steps,
         Curves curves) {
-    private static final int NAMES_AT_MOST = 12;
+    
 
     public Summary {
         tallies = List.copyOf(tallies);
@@ -41,7 +41,7 @@ public record Summary(
         Stream<RunLine> of(Cell cell);
     }
 
-    public static Summary of(Design design, Topic topic, List<Tally> tallies, Runs runs) {
+    public static Summary of(Design design, Variables variables, List<Tally> tallies, Runs runs) {
         List<Paired> pairs = new ArrayList<>();
         List<Paired> steps = new ArrayList<>();
         Map<List<String>, Cell> firsts = new HashMap<>();
@@ -51,7 +51,7 @@ public record Summary(
             if (first != null) {
                 pairs.add(Paired.of(first, cell, runs));
             }
-            for (Factor factor : topic.factors()) {
+            for (Factor factor : variables.factors()) {
                 List<String> line = new ArrayList<>(cell.sets());
                 line.set(factor.index(), cell.variant());
                 Cell previous = latest.put(line, cell);
@@ -66,65 +66,15 @@ public record Summary(
                 tallies,
                 pairs,
                 steps,
-                Curves.of(topic, tallies, runs));
+                Curves.of(variables, tallies, runs));
     }
 
-    public Topic topic() {
-        return curves.answer().topic();
+    public Variables variables() {
+        return curves.answer().variables();
     }
 
-    /** The sentence that names the cells whose runs met their expectations; empty if there is no choice. */
-    public Optional<String> winners() {
-        return meeting()
-                .map(text -> text + survivors().map(note -> " " + note).orElse(""))
-                .or(this::survivors);
-    }
 
-    /** An expectation on answered requests can be met by a store that hardly answers. */
-    private Optional<String> survivors() {
-        for (Tally tally : tallies) {
-            for (Tally.Came came : tally.expectations()) {
-                String name = came.expected().written().subject();
-                Measure complete = Quantity.of(name).measure();
-                if (complete != null
-                        && !complete.name().equals(name)
-                        && came.outcome() == SearchOutcome.MET
-                        && tally.failures(Quantity.of(name)).share() >= Remarks.NOTABLY_FAILED) {
-                    return Optional.of("But requests failed, which the expectation on the "
-                            + Quantity.of(name).words() + " leaves out. To count them, expect '"
-                            + complete.name() + "'.");
-                }
-            }
-        }
-        return Optional.empty();
-    }
 
-    private Optional<String> meeting() {
-        List<Tally> judged = tallies.stream()
-                .filter(one -> !one.cell().expectations().isEmpty())
-                .toList();
-        List<String> names = judged.stream()
-                .filter(one -> one.outcome() == SearchOutcome.MET)
-                .map(one -> curves.answer().name(one.cell())
-                        + curves.answer()
-                                .estimates()
-                                .get(tallies.indexOf(one))
-                                .failure()
-                                .map(why -> " (but " + why + ")")
-                                .orElse(""))
-                .toList();
-        if (judged.size() < 2) {
-            return Optional.empty();
-        }
-        if (names.isEmpty() || names.size() == tallies.size()) {
-            return Optional.of(
-                    (names.isEmpty() ? "No" : "Every") + " setting met its expectations.");
-        }
-        return Optional.of(names.size() + " of " + judged.size()
-                + " settings met their expectations: "
-                + String.join("; ", names.subList(0, Math.min(names.size(), NAMES_AT_MOST)))
-                + (names.size() > NAMES_AT_MOST ? "; …" : "."));
-    }
 
     public long runs() {
         return tallies.stream().mapToLong(Tally::runs).sum();
@@ -166,7 +116,7 @@ public record Summary(
 
     /** A planned curve may have a point at which nothing happens, such as a loss of 0 %. */
     public boolean isControl(Tally tally) {
-        return topic().planned()
+        return variables().planned()
                 && tally.expectations().isEmpty()
                 && tally.vacuous().count() == tally.runs()
                 && tallies.stream().anyMatch(other -> other.vacuous().count() < other.runs());

@@ -1,5 +1,11 @@
 package dev.anachron.sweep;
 
+import java.util.Set;
+
+import java.util.LinkedHashSet;
+
+import dev.anachron.report.BrokenPromises;
+
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
@@ -41,6 +47,9 @@ public final class Tally {
     private final Map<Caveat, Long> caveats = new LinkedHashMap<>();
     private final Map<String, FailureCount> failures = new TreeMap<>();
     private final Map<String, Long> lowerBounds = new TreeMap<>();
+    private final SortedMap<String, Seeds> mainlyBroken = new TreeMap<>(BrokenPromises.gravestFirst());
+    private final Set<String> clients = new LinkedHashSet<>();
+    private final Map<String, Moments> ofTable = new TreeMap<>();
     private long overloaded;
     private long runs;
     private long ended;
@@ -94,6 +103,9 @@ public final class Tally {
         if (run.ending() instanceof Ran ran) {
             ended++;
             held.addAll(ran.held());
+ clients.addAll(ran.table().clients());
+ ran.table().numbers().forEach((name, number) -> ofTable.computeIfAbsent(name, unused -> new Moments()).add(number));
+ mainViolations(ran).forEach(name -> named(mainlyBroken, name).add(run));
             ran.marks()
                     .failures()
                     .forEach((kind, one) -> failures.merge(kind, one, FailureCount::plus));
@@ -124,6 +136,26 @@ public final class Tally {
         } else if (run.ending() instanceof Failed failure) {
             named(failed, failure.how().text()).add(run);
         }
+    }
+
+    /** The runs of earlier releases did not rank their violations. */
+    private static List<String> mainViolations(Ran ran) {
+        return ran.table().broke().isEmpty() ? ran.violated().stream().sorted(BrokenPromises.gravestFirst()).limit(1).toList() : ran.table().broke();
+    }
+
+    /** The promises that the tables of single runs name as broken, the gravest first, with the seeds of these runs. */
+    public SortedMap<String, Seeds> mainlyBroken() {
+        return Collections.unmodifiableSortedMap(mainlyBroken);
+    }
+
+    /** The clients, groups or regions that have rows of their own; the empty name stands for all. */
+    public List<String> clients() {
+        return clients.isEmpty() ? List.of("") : List.copyOf(clients);
+    }
+
+    /** The mean of one of the {@link TableNumbers}; NaN if no run has it. */
+    public double tableMean(String name) {
+        return ofTable.getOrDefault(name, new Moments()).mean();
     }
 
     private static Seeds named(Map<String, Seeds> map, String name) {
@@ -206,12 +238,15 @@ public final class Tally {
             return new FailureCount(
                     "request", lost, lost + Math.round(ended * mean("requests.answered")));
         }
-        String clients = SelectedMeasure.clientsOf(quantity.name());
-        FailureCount reads = failures.getOrDefault(RunMarks.key(true, clients), FailureCount.NONE);
-        FailureCount writes =
-                failures.getOrDefault(RunMarks.key(false, clients), FailureCount.NONE);
+        String selected = SelectedMeasure.clientsOf(quantity.name());
+ FailureCount reads = failures(true, selected);
+ FailureCount writes = failures(false, selected);
         Measure measure = quantity.measure();
         return measure == null ? reads.orWorse(writes) : measure.concerning(reads, writes);
+    }
+
+    public FailureCount failures(boolean reads, String ofClients) {
+        return failures.getOrDefault(RunMarks.key(reads, ofClients), FailureCount.NONE);
     }
 
     /** The number of runs in which a queue kept growing. */
@@ -235,10 +270,10 @@ public final class Tally {
     }
 
     /** The expectations with their results. */
-    public List<Came> expectations() {
-        List<Came> came = new ArrayList<>();
+    public List<ExpectationResult> expectations() {
+        List<ExpectationResult> result = new ArrayList<>();
         for (Cell.Expected expected : cell.expectations()) {
-            came.add(new Came(
+            result.add(new ExpectationResult(
                     expected,
                     ended,
                     named(unmet, expected.text()),
@@ -247,9 +282,9 @@ public final class Tally {
         Cell.Expected calm = new Cell.Expected(NoStorms.EXPECTED.written(), false);
         Seeds storms = unmet.get(calm.text());
         if (storms != null && !cell.expectations().contains(calm)) {
-            came.add(new Came(calm, ended, storms, new Seeds()));
+            result.add(new ExpectationResult(calm, ended, storms, new Seeds()));
         }
-        return came;
+        return result;
     }
 
     /** Why the runs that finished prove too little; empty if they were a real test. */
@@ -260,7 +295,7 @@ public final class Tally {
     /** The outcome of all runs. One that did not finish counts as a failure. */
     public SearchOutcome outcome() {
         return expectations().stream()
-                .map(Came::outcome)
+                .map(ExpectationResult::outcome)
                 .reduce(SearchOutcome.of(ended < runs, doubts()), SearchOutcome::and);
     }
 
@@ -271,7 +306,7 @@ public final class Tally {
      * @param unmet the seeds that do not meet it
      * @param undecided the seeds for which it is undecided
      */
-    public record Came(Cell.Expected expected, long runs, Seeds unmet, Seeds undecided) {
+    public record ExpectationResult(Cell.Expected expected, long runs, Seeds unmet, Seeds undecided) {
         /** The number of seeds that meet it. */
         public long met() {
             return runs - unmet.count() - undecided.count();

@@ -48,7 +48,7 @@ class TallyTest {
                 List.of(),
                 new TreeMap<>(),
                 List.of(),
-                RunMarks.NONE);
+                RunMarks.NONE, TableNumbers.NONE);
     }
 
     @Test
@@ -74,7 +74,7 @@ class TallyTest {
         assertThat(latency.endless()).isEqualTo(1);
         assertThat(latency.mean()).isEqualTo(1.5);
         assertThat(tally.expectations())
-                .extracting(Tally.Came::outcome)
+                .extracting(Tally.ExpectationResult::outcome)
                 .containsExactly(SearchOutcome.NOT_MET, SearchOutcome.MET);
     }
 
@@ -105,14 +105,14 @@ class TallyTest {
                             : ran(List.of(), 1));
         }
         assertThat(tally.expectations())
-                .extracting(Tally.Came::outcome)
+                .extracting(Tally.ExpectationResult::outcome)
                 .containsExactly(always, sometimes);
     }
 
     @Test
     void noRunAtAllDecidesNothing() {
         assertThat(tally.expectations())
-                .extracting(Tally.Came::outcome)
+                .extracting(Tally.ExpectationResult::outcome)
                 .containsOnly(SearchOutcome.UNDECIDED);
     }
 
@@ -149,5 +149,12 @@ class TallyTest {
     private static RunLine line(long seed, String violated, double latency) {
         List<String> broken = violated.isEmpty() ? List.of() : List.of(violated);
         return new RunLine("base", List.of(), seed, ran(broken, latency), "");
+    }
+
+    @Test
+    void theMedianOfCountsIsACount() {
+        Spread elections = new Spread();
+        List.of(1.0, 2.0, 3.0).forEach(elections::add);
+        assertThat(elections.percentile(50)).isEqualTo(2);
     }
 }

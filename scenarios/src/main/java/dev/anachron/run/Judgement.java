@@ -285,7 +285,7 @@ public final class Judgement {
 
     /** The verdict in the words of {@code expect}. */
     public static String word(Verdict.Status status) {
-        return Badge.of(status).word();
+        return Findings.word(status);
     }
 
     /**

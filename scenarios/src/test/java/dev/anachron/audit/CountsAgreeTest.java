@@ -18,7 +18,7 @@ class CountsAgreeTest {
     @Test
     void aCountOutsideTheWindowSaysSo() {
         assertThat(told("two-counts")).contains("% of reads were stale").doesNotContain("74 stale");
-        assertThat(told("two-counts", "--set", "about=stale-reads"))
+        assertThat(told("two-counts", "--set", "about=stale-reads", "--details"))
                 .contains("stale reads in the whole run");
     }
 

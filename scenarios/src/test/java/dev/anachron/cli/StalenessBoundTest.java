@@ -49,6 +49,6 @@ class StalenessBoundTest {
     void isNotMetWithoutReads() throws IOException {
         Ran ran = run(SCENARIO.replace("read: x", "write: { y: 1 }"));
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out()).contains("nothing to measure");
+        assertThat(ran.out()).containsIgnoringWhitespaces("nothing to measure");
     }
 }

@@ -106,7 +106,7 @@ class WallsTest {
         "sweep,     report",
         "player,    codec report picture",
         "picture,   codec report sweep player",
-        "answer,    report picture",
+        "answer,    report sweep picture",
         "page,      codec report sweep picture player answer",
         "result,    codec report sweep picture player answer page",
         "export,    codec report sweep result",
@@ -137,8 +137,8 @@ class WallsTest {
     @Test
     void aPageOnlyMakesHtml() {
         assertNoDependency(
-                resideInAnyPackage(packages("run.blame run.replay search.shrink search.odds"))
-                        .or(nameMatching(".*(Transcript|ResultJson|PromiseArgument)")),
+                resideInAnyPackage(packages("run.blame run.replay search.shrink search.odds cli.search cli.terminal"))
+                        .or(nameMatching(".*(Transcript|ResultJson|PromiseArgument|Judgement)")),
                 resideInAnyPackage(packages("page")));
         assertNoDependency(
                 resideInAnyPackage(packages("page")),
@@ -150,6 +150,12 @@ class WallsTest {
                         .map(access -> access.getTarget().getFullName()))
                 .noneMatch(name -> name.matches(
                         ".*(Judged.(mostTelling|explainedNumber|showing)|RunSummary.of)\\(.*"));
+    }
+
+    @Test
+    void aSweepHoldsOnlyStatistics() {
+        assertNoDependency(resideInAnyPackage(packages("sweep")),
+                resideInAnyPackage(packages("check.words explain")).or(nameMatching(".*\\.(Counts|Enumerations|Texts|LoadNotices)")));
     }
 
     @Test

@@ -1,5 +1,21 @@
 package dev.anachron.latency;
 
+import java.util.function.DoubleBinaryOperator;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
+import dev.anachron.answer.SweepLabels;
+
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.List;
+
+import java.util.Map;
+
+import org.junit.jupiter.params.provider.ValueSource;
+
+import dev.anachron.picture.view.sweep.SweepOverview;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Measures;
@@ -51,17 +67,10 @@ class ExperimentPageTest {
                 .out();
         Ran.of("merge", part.toString(), "--out", folder + "/merged");
         String page = Files.readString(folder.resolve("merged/report.html"));
-        assertThat(page.substring(page.indexOf("<body>"), page.indexOf("id=\"answer\"><summary>")))
-                .containsSubsequence(
-                        "one round trip",
-                        "No setting clearly",
-                        "network latency (ms)",
-                        "twin: It runs longer.")
-                .containsOnlyOnce("How slow?")
-                .containsOnlyOnce("No setting clearly")
-                .containsOnlyOnce("<figure")
-                .doesNotContain("<table", "network.latency", "latency.read");
-        assertThat(page).contains("by percentile").doesNotContain("<section id=");
+        assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<h2>Details")))
+ .containsSubsequence("one round trip", "network latency (ms)", "<table", "read median", "twin: It runs longer.", "p99 latency (ms)")
+ .containsOnlyOnce("How slow?").doesNotContain("network.latency", "latency.read", "by percentile");
+ assertThat(page).contains("by percentile");
     }
 
     @Test
@@ -77,7 +86,7 @@ class ExperimentPageTest {
     void anAuthorNamesBothAxes() throws Exception {
         SweepView page = SweepView.of(run(yaml(DISTANCE
                 + ", labels: { network.latency: distance, latency.read.p50: usual wait }")));
-        assertThat(page.answer()).startsWith("The usual wait was lowest with distance = 1ms");
+        assertThat(page.table().parts().get(0).headings()).containsExactly("distance", "usual wait");
         assertThat(page.charts().get(0).wide()).contains("distance (ms)", "usual wait (ms)");
         assertThat(SweepRun.of(folder, yaml(DISTANCE + ", labels: { network.latenzy: distance }"))
                         .said())
@@ -85,12 +94,20 @@ class ExperimentPageTest {
     }
 
     @Test
-    void aFindingDoesNotCoverFailingSettings() throws Exception {
-        assertThat(SweepView.of(run(yaml("vary: { clients.c.timeout: [1ms, 10ms, 20ms] }")))
-                        .answer())
-                .contains(
-                        "was lowest with timeout of client c = 10ms",
-                        "Failing: timeout of client c = 1ms");
+    void aDeadStoreHasNoLatency() throws Exception {
+        assertThat(SweepView.of(run(yaml("vary: { clients.c.timeout: [1ms, 10ms, 20ms] }"))).table().parts().get(0).rows().get(0))
+                .containsExactly("1ms", "no answer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[1ms, 2ms, 4ms, 8ms, 16ms]", "[100us, 1ms, 10ms, 50ms]", "[100us, 20ms, 40ms]"})
+    void linearGrowthIsAStraightLine(String latencies) throws Exception {
+        Summary summary = run(yaml("vary: { network.latency: " + latencies + " }"));
+        for (Figure chart : List.of(SweepCharts.of(summary).values().iterator().next(), SweepOverview.of(summary, "").orElseThrow().rows().get(0).get(0))) {
+            DoubleBinaryOperator slope = (from, to) -> (chart.y().fraction(2 * to) - chart.y().fraction(2 * from)) / (chart.x().fraction(to) - chart.x().fraction(from));
+            assertThat(slope.applyAsDouble(1, 2)).isCloseTo(slope.applyAsDouble(8, 16), within(1e-9));
+            assertThat(chart.subtitle()).isEmpty();
+        }
     }
 
     @Test
@@ -117,7 +134,7 @@ class ExperimentPageTest {
     @Test
     void everyMeasureHasWords() {
         assertThat(Measures.ALL)
-                .extracting(one -> Quantity.of(one.name()).words())
+                .extracting(one -> SweepLabels.ofQuantity(one.name(), Map.of()))
                 .noneMatch(words -> words.matches(".*[a-z][.-].*"));
     }
 }

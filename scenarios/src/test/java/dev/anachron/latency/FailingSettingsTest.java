@@ -34,25 +34,34 @@ class FailingSettingsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            endless-outage     | 2  | Failing: failover after = 5s..6s, 10s..12s, 30s..35s (the run ended first) & at least | no clear change
-            unfinished         | 12 | Failing: loss share of fault 2 = 70%, 90% & at least 1,000 ms    | measured in
-            unfinished-reads   | 3  | strong (all reads failed) & quorum (83 % of reads   | was lowest
-            dead-points        | 2  | Failing: read quorum = 4, 5 (all reads failed)                 | 47 %
-            split-votes        | 2  | Failing: election timeout = 150ms..150ms & at least 8,000 ms    | nothing to measure
-            metastable         | 4  | Failing: eager at request rate of client c = 25/s, 40/s, 70/s & from 2 of 4 runs | no-retry at
-            mean-of-maxima     | 3  | mean of each run's greatest staleness                    | Failing
-            cannot-tell-apart  | 3  | 4.66 ms                                            | cannot tell
-            stale-by-quorum    | 3  | had a knee at                                             | cannot tell
-            quorum-tail        | 3  | had a knee at read quorum = 3                           | Failing
-            timeout-and-outage | 3  | 40ms..80ms                                                | whole run
-            messages           | 2  | raft & zab                         | Failing
+            endless-outage     | 2  | at least & or more                    | false
+            unfinished         | 12 | at least 1.0 s                        | false
+            unfinished-reads   | 3  | no answer & answered                  | true
+            dead-points        | 2  | 4 no answer 5 no answer               | true
+            split-votes        | 2  | at least 8.0 s                        | false
+            metastable         | 4  | in 2 of 4 runs                        | false
+            mean-of-maxima     | 3  | mean of each run's greatest staleness | false
+            cannot-tell-apart  | 3  | 4.66 ms                               | true
+            stale-by-quorum    | 3  | linearizable in 3 of 3 runs           | false
+            quorum-tail        | 3  | p99 read latency                      | false
+            timeout-and-outage | 3  | 40ms..80ms & Measured from 4 s to 9 s | false
+            messages           | 2  | raft & zab                            | false
+            larger-quorums     | 10 | 1 8.68 ms 33.7 ms 13.2 ms 38.9 ms 2.4 % & linearizable in 8 of 10 runs & overview.png | false
+            sweep-window       | 3  | 6.43 s to 10 s & 0 ms to 10 s         | false
+            sweep-no-seed      | 30 | Broke linearizable in 1 of 30 runs & --seed 24 & The oldest read of any run | false
+            one-seed-no-answer | 30 | read latency > 209 ms                 | true
+            one-seed-overload  | 5  | overloaded & in 1 of 5 runs           | false
+            sweep-best         | 2  | 3.6 s & curve.png                     | true
+            sweep-knee         | 2  | number of nodes                       | false
+            dethroned-leader   | 2  | > 300 ms & --variant local            | true
             """)
-    void theAnswerHidesNothing(String name, int seeds, String said, String unsaid)
+    void theAnswerHidesNothing(String name, int seeds, String said, boolean marked)
             throws Exception {
         SweepRun sweep = SweepRun.of(folder, yaml(name), "--seeds", "1.." + seeds);
-        assertThat(sweep.said()).contains(said.split(" & ")).doesNotContain(unsaid);
-        assertThat(Files.readString(sweep.out().resolve("charts/curve.svg")).contains(">failing<"))
-                .isEqualTo(sweep.said().contains("Failing: "));
+        assertThat(sweep.said()).contains(said.split(" & ")).doesNotContain("Failing", "a knee", "was lowest", "the best");
+ assertThat(sweep.ran().out().lines()).allMatch(line -> line.length() <= 80 || line.contains(folder.toString()));
+        assertThat(Files.readString(sweep.out().resolve("charts/curve.svg")).contains(">some requests got no answer<"))
+                .isEqualTo(marked);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.anachron.picture.figure;
 
+import java.util.Collection;
+
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
@@ -25,13 +27,13 @@ import java.util.stream.Stream;
 final class OverviewLayout {
     static final double PHONE = 400;
     private static final double HEIGHT = 540;
-    private static final double MARGIN = 14;
+    private static final double MARGIN = SharedHeading.MARGIN;
     private static final double LEFT = 84;
     private static final double GAP = 22;
     private static final double UNDER_PLOTS = 44;
-    private static final Lettering TITLE = Lettering.plain(21, true);
+    
     private static final Lettering NAME = Lettering.plain(15, true);
-    private static final Lettering BODY = Lettering.plain(13, false);
+    private static final Lettering BODY = SharedHeading.BODY;
 
     private static final Lettering ROW = Lettering.plain(13, true);
     private static final Lettering HARM = Lettering.of(13, true, Role.VIOLATION);
@@ -41,17 +43,18 @@ final class OverviewLayout {
     private final double width;
     private final double columnWidth;
     private final Canvas canvas = new Canvas();
+ private final SharedHeading heading;
 
     OverviewLayout(Overview overview, double width) {
         this.overview = overview;
         this.columns = overview.columns();
         this.width = width;
+ this.heading = new SharedHeading(canvas, width);
         this.columnWidth = Math.floor((width - LEFT) / columns.size() - GAP);
     }
 
     Drawing drawing(String source) {
-        double y = lines(overview.title(), TITLE, MARGIN, 4, width - 2 * MARGIN);
-        y = legend(lines(overview.note(), BODY, MARGIN, y, width - 2 * MARGIN));
+        double y = heading.write(overview.title(), overview.note(), keys());
         y = rowHeading(0, verdicts(captions(Column::name, NAME, y + 2)));
         y += columns.stream()
                 .mapToDouble(one -> new FaultLanes(one.figures().get(0), columnWidth).height())
@@ -89,8 +92,8 @@ final class OverviewLayout {
         double bottom = top;
         double room = columnWidth + GAP / 2;
         for (int i = 0; i < columns.size(); i++) {
-            double y = lines(columns.get(i).harm(), HARM, left(i), top, room);
-            bottom = Math.max(bottom, lines(columns.get(i).verdict(), BODY, left(i), y, room));
+            double y = heading.lines(columns.get(i).harm(), HARM, left(i), top, room);
+            bottom = Math.max(bottom, heading.lines(columns.get(i).verdict(), BODY, left(i), y, room));
         }
         return bottom;
     }
@@ -105,42 +108,17 @@ final class OverviewLayout {
     /** Writes a text for each column, and returns where the longest ends. */
     private double captions(Function<Column, String> text, Lettering look, double top) {
         return IntStream.range(0, columns.size())
-                .mapToDouble(i -> lines(
+                .mapToDouble(i -> heading.lines(
                         text.apply(columns.get(i)), look, left(i), top, columnWidth + GAP / 2))
                 .max()
                 .orElse(top);
     }
 
-    private double lines(String words, Lettering look, double x, double top, double room) {
-        double y = top;
-        for (String line :
-                words.isEmpty() ? List.<String>of() : TextWidth.lines(words, look, room, 3)) {
-            y += look.size() + 3;
-            canvas.text(look, Anchor.START, x, y, line);
-        }
-        return y;
-    }
 
-    private double legend(double top) {
+    private Collection<Series> keys() {
         Map<String, Series> keys = new TreeMap<>();
-        columns.stream()
-                .flatMap(one -> one.figures().stream())
-                .flatMap(one -> one.legend().stream())
-                .forEach(one -> keys.putIfAbsent(one.name(), one));
-        double x = MARGIN;
-        double y = top + 22;
-        for (Series series : keys.values()) {
-            String name = TextWidth.cut(series.name(), BODY, width - LEFT);
-            double room = 34 + BODY.width(name);
-            if (x + room > width) {
-                x = MARGIN;
-                y += 17;
-            }
-            canvas.add(MarkLayout.key(series, new Position(x + 10, y - 5)));
-            canvas.text(BODY, Anchor.START, x + 22, y, name);
-            x += room;
-        }
-        return y + 4;
+        columns.stream().flatMap(one -> one.figures().stream()).flatMap(one -> one.legend().stream()).forEach(one -> keys.putIfAbsent(one.name(), one));
+        return keys.values();
     }
 
     /** Only the outer plots label their ticks, since all have the same. */

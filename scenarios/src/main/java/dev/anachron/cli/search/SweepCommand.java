@@ -95,7 +95,7 @@ public final class SweepCommand extends Subcommand {
         experiment.notices().forEach(terminal().err()::println);
         Plan plan =
                 experiment.plan(scenario, seeds(experiment), arguments.part, arguments.enough());
-        if (!arguments.enough().fits(plan.topic())) {
+        if (!arguments.enough().fits(plan.variables())) {
             throw usage(
                     "--until has another unit than the scenario's 'about'; expected for example ±5%");
         }
@@ -128,7 +128,7 @@ public final class SweepCommand extends Subcommand {
             }
             Summary summary = sweep.summary();
             into.finish(SweepFiles.of(summary, into, trials.loaded().resolvedYaml()));
-            if (!arguments.enough().isPrecise(plan.topic(), summary.tallies())) {
+            if (!arguments.enough().isPrecise(plan.variables(), summary.tallies())) {
                 terminal()
                         .err()
                         .println(

@@ -10,7 +10,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.search.sweep.Sweep;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.SweepAnswer;
+
 import dev.anachron.sweep.Tally;
 
 import java.nio.file.Path;
@@ -74,8 +74,7 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
 
     @Override
     public void previewed(Summary summary, Path folder) {
-        terminal.remark("After " + Counts.of(summary.seeds(), "seed") + ": "
-                + SweepAnswer.of(summary.curves()) + "\nReport so far: "
+        terminal.remark("After " + Counts.of(summary.seeds(), "seed") + ". Report so far: "
                 + folder.resolve(SweepFolder.PAGE));
     }
 

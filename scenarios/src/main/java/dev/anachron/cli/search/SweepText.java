@@ -1,214 +1,118 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.page.SweepView;
-import dev.anachron.report.SearchOutcome;
-import dev.anachron.result.SweepFolder;
-import dev.anachron.sweep.AnswerTable;
-import dev.anachron.sweep.Curve;
-import dev.anachron.sweep.Remarks;
-import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Tally.Came;
-import dev.anachron.sweep.Tally.Seeds;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+
 import java.util.stream.Stream;
 
-/** Prints the results of a sweep. */
+import java.util.stream.Collectors;
+
+import dev.anachron.answer.SweepTable;
+
+import dev.anachron.base.Counts;
+
+import java.nio.file.Path;
+
+import dev.anachron.report.SearchOutcome;
+
+import dev.anachron.cli.terminal.Layout;
+
+import java.util.List;
+
+import dev.anachron.cli.terminal.FittedTable;
+
+import dev.anachron.result.SweepFolder;
+
+import dev.anachron.picture.view.sweep.SweepCharts;
+
+import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.Tally;
+import dev.anachron.sweep.Curve;
+import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.Factor;
+import dev.anachron.sweep.Share;
+import dev.anachron.sweep.Tally.Seeds;
+import dev.anachron.sweep.Tally.ExpectationResult;
+import dev.anachron.answer.SweepAnswer;
+
+/** Prints the results of a sweep: its table, its expectations, and last the command for a failing run. */
 final class SweepText {
     private static final int SEEDS_SHOWN = 8;
-
-    /** The name in the row of a variant that broke nothing. */
-    private static final String ANY = "any promise";
-
-    /** The numbers of runs in which a promise broke, and in which it was undecided. */
-    private record Frequency(long violated, long undecided) {
-        static Frequency of(Tally tally, String promise) {
-            Seeds open = tally.undecided().get(promise);
-            return new Frequency(tally.violated(promise).count(), open == null ? 0 : open.count());
-        }
-    }
+    private static final int ROWS_AT_MOST = 24;
+    private static final int PROBLEMS_AT_MOST = 8;
 
     private final Terminal terminal;
+    private final Layout layout;
     private final Summary summary;
-    private final int width;
+    private final SweepAnswer answer;
 
     SweepText(Terminal terminal, Summary summary) {
         this.terminal = terminal;
+        this.layout = Layout.wrapping(terminal);
         this.summary = summary;
-        this.width = summary.tallies().stream()
-                .mapToInt(tally -> tally.cell().title().length())
-                .max()
-                .orElse(0);
+        this.answer = new SweepAnswer(summary);
     }
 
     void print(Path folder) {
-        SweepView page = SweepView.of(summary);
-        terminal.out()
-                .println(terminal.bold(summary.design().scenario()) + ", seeds " + page.seeds()
-                        + ": " + page.runs() + ", Anachron " + page.version());
-        if (!page.answer().isEmpty()) {
-            terminal.out().println();
-            Layout.wrapping(terminal).line(page.answer());
+        layout.line(terminal.bold(summary.design().scenario()) + ", seeds " + answer.seeds() + ": " + Counts.of(summary.runs(), "run")
+                + ", Anachron " + summary.design().version());
+        if (!summary.variables().question().isEmpty()) {
+            layout.line(summary.variables().question());
         }
-        summary.winners().ifPresent(Layout.wrapping(terminal)::line);
-        boolean aboutChance = summary.curves().answer().quantity().isChance();
-        List<Curve> asked = summary.curves().asked();
-        if (!aboutChance || summary.topic().planned()) {
-            table(AnswerTable.of(asked.get(0), 1));
-        }
-        if (asked.size() > 1) {
-            table(AnswerTable.ofMeans(asked.subList(1, asked.size())));
-        }
-        if (!summary.topic().planned()
-                && (aboutChance
-                        || (summary.topic().factors().isEmpty()
-                                && !page.promises().isEmpty()))) {
-            table(
-                    List.of("variant", "runs (95 % interval)", "broke"),
-                    summary.tallies().stream().flatMap(tally -> rows(tally).stream()));
-        }
-        if (!page.expectations().isEmpty()) {
-            expectations();
-        }
-        failures();
-        summary.idle()
-                .forEach((cell, other) -> terminal.out()
-                        .println("  " + terminal.doubtful(cell) + " ran the very same as " + other
-                                + ": the value has no effect, or the variant sets its own"));
-        terminal.out().println();
+        FittedTable.print(SweepTable.of(summary, ROWS_AT_MOST, "the report has more, and sweep.csv every run"), terminal);
+        answer.caveats().forEach(caveat -> layout.line(terminal.doubtful(caveat)));
+        expectations();
+        summary.tallies().stream().filter(one -> !one.failed().isEmpty() || (!one.doubts().isEmpty() && !summary.isControl(one)))
+                .limit(PROBLEMS_AT_MOST).forEach(this::problems);
         terminal.result(folder, true);
-        if (Files.isDirectory(folder.resolve(SweepFolder.CHARTS))) {
-            terminal.out().println("Charts: " + folder.resolve(SweepFolder.CHARTS));
-        }
-    }
-
-    private void table(AnswerTable table) {
-        table(table.headings(), table.rows().stream().map(AnswerTable.Row::fields));
-    }
-
-    private void table(List<String> headings, Stream<List<String>> rows) {
-        terminal.out().println();
-        Layout.wrapping(terminal)
-                .table(Stream.concat(
-                                Stream.of(headings.stream().map(terminal::faint).toList()), rows)
-                        .toList());
-    }
-
-    /** A row for each frequency with which promises broke, the greatest first. */
-    private List<List<String>> rows(Tally tally) {
-        Set<String> promises = new TreeSet<>(tally.violated().keySet());
-        promises.addAll(tally.undecided().keySet());
-        Map<Frequency, List<String>> alike = promises.stream()
-                .sorted(Comparator.comparingLong(
-                        promise -> -tally.violated(promise).count()))
-                .collect(Collectors.groupingBy(
-                        promise -> Frequency.of(tally, promise),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        String title = terminal.bold(tally.cell().title());
-        if (alike.isEmpty()) {
-            return List.of(List.of(title, SweepView.said(tally, ANY), ANY));
-        }
-        List<List<String>> rows = new ArrayList<>();
-        for (List<String> same : alike.values()) {
-            rows.add(List.of(
-                    rows.isEmpty() ? title : "",
-                    SweepView.said(tally, same.get(0)),
-                    folded(same, tally)));
-        }
-        return rows;
-    }
-
-    /**
-     * The names of promises that broke equally often. One that implies another of them broke in the same runs, so it is
-     * only counted, unless the scenario names it.
-     */
-    private static String folded(List<String> promises, Tally tally) {
-        Set<String> expected = tally.cell().expectations().stream()
-                .map(one -> one.written().subject())
-                .collect(Collectors.toSet());
-        List<String> named = promises.stream()
-                .filter(one -> expected.contains(one)
-                        || promises.stream().noneMatch(other -> Remarks.implies(one, other)))
-                .toList();
-        int more = promises.size() - named.size();
-        return String.join(", ", named) + (more == 0 ? "" : " and " + more + " stronger");
-    }
-
-    private String padded(Tally tally) {
-        return Layout.padded(tally.cell().title(), width);
+        Stream.of(SweepCharts.first(summary), "curve", "overview")
+                .map(name -> folder.resolve(SweepFolder.CHARTS).resolve(name + ".png"))
+                .filter(Files::exists).findFirst()
+                .ifPresent(chart -> terminal.out().println("Chart: " + chart));
+        answer.replay().ifPresent(replay -> {
+            layout.line("");
+            layout.line(replay.introduction());
+            terminal.out().println("  " + replay.command());
+        });
     }
 
     private void expectations() {
-        List<Came> all = summary.tallies().stream()
-                .flatMap(tally -> tally.expectations().stream())
-                .toList();
-        long met =
-                all.stream().filter(came -> came.outcome() == SearchOutcome.MET).count();
-        terminal.out().println();
-        terminal.out()
-                .println(terminal.bold("expected") + ": " + met + " of " + all.size()
-                        + " expectations met");
-        for (Tally tally : summary.tallies()) {
-            tally.expectations().stream()
-                    .filter(came -> came.outcome() != SearchOutcome.MET)
-                    .forEach(came -> expectation(tally, came));
+        List<ExpectationResult> all = summary.tallies().stream().flatMap(tally -> tally.expectations().stream()).toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        long met = all.stream().filter(one -> one.outcome() == SearchOutcome.MET).count();
+        layout.line(met + " of " + all.size() + " expectations met."
+                + answer.meetingExpectations().filter(text -> summary.outcome() != SearchOutcome.MET).map(text -> " " + text).orElse(""));
+        summary.tallies().stream()
+                .flatMap(tally -> tally.expectations().stream().filter(one -> one.outcome() != SearchOutcome.MET).map(one -> unmet(tally, one)))
+                .limit(PROBLEMS_AT_MOST)
+                .forEach(text -> layout.line("  ", text));
+        if (all.size() - met > PROBLEMS_AT_MOST) {
+            layout.line("  ", "The report has " + (all.size() - met - PROBLEMS_AT_MOST) + " more.");
         }
     }
 
-    private void expectation(Tally tally, Came came) {
-        String sense = came.expected().sometimes() ? "some seed" : "every seed";
-        String sign = came.outcome() == SearchOutcome.NOT_MET
-                ? terminal.bad("NOT MET")
-                : terminal.doubtful("undecided");
-        terminal.out()
-                .println("  " + padded(tally) + "  " + came.expected().text() + ", with " + sense
-                        + ": " + sign + " (met by " + came.met() + " of " + came.runs() + ")");
-        if (came.unmet().count() > 0) {
-            otherwise(came.unmet());
-        }
+    private String unmet(Tally tally, ExpectationResult result) {
+        Seeds seeds = result.unmet();
+        String first = seeds.first().stream().limit(SEEDS_SHOWN).map(example -> Long.toString(example.seed())).collect(Collectors.joining(" "));
+        return answer.name(tally) + ": " + result.expected().text() + ", with " + (result.expected().sometimes() ? "some seed" : "every seed") + ": "
+                + (result.outcome() == SearchOutcome.NOT_MET ? terminal.bad("NOT MET") : terminal.doubtful("undecided"))
+                + " (met by " + result.met() + " of " + result.runs() + ")"
+                + (first.isEmpty() ? "" : ", not with seed " + first + (seeds.count() > SEEDS_SHOWN ? " …" : ""));
     }
 
-    private void otherwise(Seeds seeds) {
-        String first = seeds.first().stream()
-                .limit(SEEDS_SHOWN)
-                .map(example -> Long.toString(example.seed()))
-                .collect(Collectors.joining(" "));
-        terminal.out()
-                .println("  " + " ".repeat(width) + "    not with seed " + first
-                        + (seeds.count() > SEEDS_SHOWN ? " …" : "") + "; see "
-                        + seeds.first().get(0).replay());
+    private void problems(Tally tally) {
+        if (tally.outcome() == SearchOutcome.UNDECIDED) {
+            tally.doubts().forEach(doubt -> withExample(tally, terminal.doubtful("undecided") + ": " + doubt.text(), tally.vacuous()));
+        }
+        tally.failed().forEach((how, seeds) -> withExample(tally, terminal.bad(how) + " " + seeds.count(), seeds));
     }
 
-    private void failures() {
-        for (Tally tally : summary.tallies()) {
-            if (tally.outcome() == SearchOutcome.UNDECIDED && !summary.isControl(tally)) {
-                tally.doubts()
-                        .forEach(doubt -> terminal.out()
-                                .println("  " + padded(tally) + "  "
-                                        + terminal.doubtful("undecided") + ": " + doubt.text()
-                                        + tally.vacuous().first().stream()
-                                                .findFirst()
-                                                .map(run -> "; see " + run.replay())
-                                                .orElse("")));
-            }
-            tally.failed()
-                    .forEach((how, seeds) -> terminal.out()
-                            .println("  " + padded(tally) + "  " + terminal.bad(how) + " "
-                                    + seeds.count() + ": "
-                                    + seeds.first().get(0).replay()));
-        }
+    private void withExample(Tally tally, String text, Seeds seeds) {
+        layout.line("  ", answer.name(tally) + ": " + text + (seeds.count() > 0 ? "; see" : ""));
+        seeds.first().stream().limit(1).forEach(run -> terminal.out().println("    " + run.replay()));
     }
 }

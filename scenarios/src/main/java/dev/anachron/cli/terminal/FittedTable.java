@@ -54,7 +54,7 @@ public final class FittedTable {
     private void print(List<Integer> columns) {
         List<Integer> others = columns.subList(1, columns.size());
         boolean grouped = table.rows().stream().anyMatch(row -> row.get(0).isEmpty());
-        int names = Math.max(1, Math.min(table.texts(), 2));
+        int names = Math.max(1, Math.min(table.texts(), columns.size() - 1));
         if (fits(columns, width) || others.isEmpty()) {
             printRows(columns, "");
         } else if ((grouped && fits(others, width - GAP.length())) || columns.size() <= names + 1) {
@@ -67,14 +67,14 @@ public final class FittedTable {
             }
             print(columns.subList(0, end));
             print(Stream.concat(
-                            columns.stream().limit(isWords(table.texts()) ? 1 : names),
+                            columns.stream().limit(names),
                             columns.stream().skip(end))
                     .toList());
         }
     }
 
     private boolean isWords(int column) {
-        return column >= table.headings().size() || table.kind(column) == Table.Kind.WORDS;
+        return  table.kind(column) == Table.Kind.WORDS;
     }
 
     private boolean fits(List<Integer> columns, int room) {

@@ -215,7 +215,7 @@ public final class Experiment {
                 story());
         return new Plan(
                 design,
-                Topics.of(new Source(name, trials.loaded().resolvedYaml()), design),
+                VariablesReader.of(new Source(name, trials.loaded().resolvedYaml()), design),
                 trials,
                 (cell, seed) -> Shell.command(
                         "anachron run " + Shell.quoted(name) + " --seed " + seed,

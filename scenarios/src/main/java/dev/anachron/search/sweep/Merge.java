@@ -11,7 +11,7 @@ import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Topic;
+import dev.anachron.sweep.Variables;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,7 +92,7 @@ public final class Merge {
     public Summary into(Path out)
             throws CannotWriteException, IOException, InvalidScenarioException {
         String yaml = parts.get(0).scenario().text();
-        Topic topic = Topics.of(new Source(parts.get(0).folder().toString(), yaml), design);
+        Variables variables = VariablesReader.of(new Source(parts.get(0).folder().toString(), yaml), design);
         List<Lines> lines = new ArrayList<>();
         try (SweepFolder folder = SweepFolder.begin(out, design, false)) {
             for (StoredSweep part : parts) {
@@ -104,7 +104,7 @@ public final class Merge {
                 folder.abandon();
                 throw e;
             }
-            Summary summary = Sweep.summary(design, topic, folder);
+            Summary summary = Sweep.summary(design, variables, folder);
             folder.finish(SweepFiles.of(summary, folder, yaml));
             return summary;
         } catch (UncheckedIOException e) {

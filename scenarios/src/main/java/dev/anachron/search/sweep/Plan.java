@@ -4,7 +4,7 @@ import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Ending;
-import dev.anachron.sweep.Topic;
+import dev.anachron.sweep.Variables;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.List;
  * @param trials its runs
  * @param commands creates the command that repeats a run
  */
-public record Plan(Design design, Topic topic, Trials trials, Commands commands) {
+public record Plan(Design design, Variables variables, Trials trials, Commands commands) {
     /** Creates the command that repeats a run. */
     @FunctionalInterface
     public interface Commands {

@@ -6,7 +6,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Topic;
+import dev.anachron.sweep.Variables;
 
 import java.util.List;
 import java.util.Optional;
@@ -33,32 +33,32 @@ public record StoppingRule(double half, String unit) {
         return half == 0 ? "" : " --until " + Digits.plain(half, 6) + unit;
     }
 
-    /** Whether its unit suits the topic. */
-    public boolean fits(Topic topic) {
-        return unit.equals("%") || Quantity.of(topic.about()).unit().equals(unit);
+    /** Whether its unit suits the variables. */
+    public boolean fits(Variables variables) {
+        return unit.equals("%") || Quantity.of(variables.about()).unit().equals(unit);
     }
 
-    boolean reached(long seeds, Topic topic, List<Tally> tallies) {
+    boolean reached(long seeds, Variables variables, List<Tally> tallies) {
         return half > 0
-                && seeds % (number(topic).isPresent() ? SEEDS_FOR_MEANS : SEEDS_FOR_CHANCES) == 0
-                && isPrecise(topic, tallies);
+                && seeds % (number(variables).isPresent() ? SEEDS_FOR_MEANS : SEEDS_FOR_CHANCES) == 0
+                && isPrecise(variables, tallies);
     }
 
-    public boolean isPrecise(Topic topic, List<Tally> tallies) {
-        Optional<Measure> number = number(topic);
-        boolean chances = number.isEmpty() || (!topic.planned() && unit.equals("%"));
+    public boolean isPrecise(Variables variables, List<Tally> tallies) {
+        Optional<Measure> number = number(variables);
+        boolean chances = number.isEmpty() || (!variables.planned() && unit.equals("%"));
         return half == 0
                 || tallies.stream()
                         .allMatch(tally -> tally.runs() >= SEEDS_AT_LEAST
                                 && number.stream().allMatch(measure -> narrow(tally, measure))
-                                && (!chances || narrow(tally, topic, number.isPresent())));
+                                && (!chances || narrow(tally, variables, number.isPresent())));
     }
 
     /** A scenario that counts errors, and plans no sweep, asks how often they happen. */
-    private Optional<Measure> number(Topic topic) {
-        return Optional.ofNullable(Quantity.of(topic.about()).measure())
+    private Optional<Measure> number(Variables variables) {
+        return Optional.ofNullable(Quantity.of(variables.about()).measure())
                 .filter(one ->
-                        topic.planned() || !unit.equals("%") || !(one instanceof CountedErrors));
+                        variables.planned() || !unit.equals("%") || !(one instanceof CountedErrors));
     }
 
     /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */
@@ -71,12 +71,12 @@ public record StoppingRule(double half, String unit) {
         return spread.half() <= (unit.equals("%") ? half / 100 * whole : half);
     }
 
-    private boolean narrow(Tally tally, Topic topic, boolean onlyPromises) {
+    private boolean narrow(Tally tally, Variables variables, boolean onlyPromises) {
         return Stream.of(
                         tally.cell().expectations().stream()
                                 .map(one -> one.written().subject()),
                         tally.violated().keySet().stream(),
-                        Stream.of(topic.about()).filter(about -> topic.planned()))
+                        Stream.of(variables.about()).filter(about -> variables.planned()))
                 .flatMap(names -> names)
                 .filter(name -> !onlyPromises || Quantity.of(name).isChance())
                 .allMatch(promise -> tally.violated(promise).half() <= half / 100);

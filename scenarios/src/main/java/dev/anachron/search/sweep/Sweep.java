@@ -12,7 +12,7 @@ import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Topic;
+import dev.anachron.sweep.Variables;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +67,7 @@ public final class Sweep {
     public void run(Engine.Crew<Task, List<Ending>> crew, StoppingRule enough, Watcher watcher)
             throws CannotWriteException, IOException, InterruptedException {
         count(folder, tallies);
-        if (folder.seeds() > 0 && enough.reached(folder.seeds(), plan.topic(), tallies)) {
+        if (folder.seeds() > 0 && enough.reached(folder.seeds(), plan.variables(), tallies)) {
             return;
         }
         Batches batches = new Batches(plan, folder, crew);
@@ -85,7 +85,7 @@ public final class Sweep {
                             return true;
                         }
                         watcher.done(folder.seeds(), tallies);
-                        return !enough.reached(folder.seeds(), plan.topic(), tallies);
+                        return !enough.reached(folder.seeds(), plan.variables(), tallies);
                     }));
         } catch (UncheckedIOException e) {
             throw new CannotWriteException("cannot keep what is finished: "
@@ -141,13 +141,13 @@ public final class Sweep {
 
     /** The summary of the finished runs. */
     public Summary summary() {
-        return Summary.of(design, plan.topic(), tallies, folder::lines);
+        return Summary.of(design, plan.variables(), tallies, folder::lines);
     }
 
     /** The summary of a complete folder. */
-    static Summary summary(Design design, Topic topic, SweepFolder folder) {
+    static Summary summary(Design design, Variables variables, SweepFolder folder) {
         List<Tally> tallies = design.cells().stream().map(Tally::new).toList();
         count(folder, tallies);
-        return Summary.of(design, topic, tallies, folder::lines);
+        return Summary.of(design, variables, tallies, folder::lines);
     }
 }

@@ -1,5 +1,11 @@
 package dev.anachron.search.sweep;
 
+import java.util.LinkedHashMap;
+
+import dev.anachron.picture.view.sweep.SweepOverview;
+
+import java.util.Map;
+
 import dev.anachron.export.SweepCsv;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SweepView;
@@ -19,7 +25,7 @@ import dev.anachron.result.SweepJson;
 import dev.anachron.result.WholeFile;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Tally.Came;
+import dev.anachron.sweep.Tally.ExpectationResult;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +51,11 @@ public final class SweepFiles {
         SortedMap<String, Content> files = new TreeMap<>();
         files.put(SweepFolder.PAGE, Content.of(ReportPage.html(SweepView.of(summary))));
         files.put(SweepFolder.TABLE, SweepCsv.of(summary, folder::lines));
-        SweepCharts.of(summary).forEach((name, figure) -> {
-            Drawing drawing = figure.drawing(SweepCharts.source(summary));
+        String source = SweepCharts.source(summary);
+ Map<String, Drawing> charts = new LinkedHashMap<>();
+ SweepOverview.of(summary, summary.variables().question()).ifPresent(grid -> charts.put("overview", grid.drawing(source)));
+ SweepCharts.of(summary).forEach((name, figure) -> charts.put(name, figure.drawing(source)));
+ charts.forEach((name, drawing) -> {
             String path = SweepFolder.CHARTS + "/" + name;
             files.put(path + ".svg", Content.of(Svg.file(drawing, name)));
             if (Pictures.canPaint()) {
@@ -70,7 +79,7 @@ public final class SweepFiles {
 
     private static List<Test> tests(Tally tally) {
         List<Test> tests = new ArrayList<>();
-        tally.expectations().forEach(came -> tests.add(test(came)));
+        tally.expectations().forEach(result -> tests.add(test(result)));
         tests.add(endings(tally));
         tally.doubts()
                 .forEach(doubt -> tests.add(new Test(
@@ -78,18 +87,18 @@ public final class SweepFiles {
         return tests;
     }
 
-    private static Test test(Came came) {
-        String name = came.expected().text()
-                + (came.expected().sometimes() ? ", with some seed" : ", with every seed");
-        return switch (came.outcome()) {
+    private static Test test(ExpectationResult result) {
+        String name = result.expected().text()
+                + (result.expected().sometimes() ? ", with some seed" : ", with every seed");
+        return switch (result.outcome()) {
             case MET -> Test.passed(name);
             case UNDECIDED -> new Test(name, Outcome.SKIPPED, "", List.of());
             case NOT_MET ->
                 new Test(
                         name,
                         Outcome.FAILED,
-                        "met with " + came.met() + " of " + came.runs() + " seeds",
-                        came.unmet().first().stream().map(Tally.Example::replay).toList());
+                        "met with " + result.met() + " of " + result.runs() + " seeds",
+                        result.unmet().first().stream().map(Tally.Example::replay).toList());
         };
     }
 

@@ -1,5 +1,9 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.sweep.TableNumbers;
+
+import dev.anachron.report.RunSummary;
+
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
@@ -73,6 +77,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     /** The client, group or region of the answer; empty for all. */
     private final String clients;
+    private final Pooling pooling;
+    private final String subject;
+
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
@@ -82,7 +89,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         this.limits = limits;
         SweepSection section = section(choices.get(0));
         this.clients = SelectedMeasure.clientsOf(section.about());
-        this.asked = Stream.concat(
+        this.pooling = Pooling.of(setups());
+ this.subject = RunSummary.subjectOf(loaded().scenario());
+ this.asked = Stream.concat(
                         Stream.of(section.about(), "latency.read.p50", "latency.write.p50"),
                         section.also().stream())
                 .flatMap(name -> Stream.concat(
@@ -275,12 +284,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 || asked.stream()
                         .map(Measure::name)
                         .anyMatch(LoadNotices.OF_AVAILABILITY::contains);
-        List<Caveat> caveats = new ArrayList<>(
-                Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList());
+        List<Caveat> caveats = Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList();
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(
                     one -> results.put(one.name(), one.measurement(judged.dossier())));
-            LoadNotices.timeOuts(judged).ifPresent(text -> caveats.add(new Caveat(text, false)));
+            
         }
         SortedMap<String, Double> measures = new TreeMap<>();
         results.forEach((name, result) -> measures.put(name, result.value()));
@@ -297,7 +305,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 .map(met -> new Unmet(
                         met.expectation().text(), met.measured(), Judgement.undecided(judged, met)))
                 .toList();
-        return new Ran(
+        List<String> rows = pooling.rows(judged.variant().setup());
+ return new Ran(
                 judged.run().trace().hash(),
                 judged.run().events(),
                 !judged.vacuity().isEmpty() || isIdle(judged),
@@ -312,7 +321,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         .toList(),
                 latencies,
                 caveats,
-                RunMarks.of(results, judged.dossier()));
+                RunMarks.of(results, rows, judged.dossier()),
+ TableNumbers.of(judged, rows, Stream.concat(asked.stream().map(Measure::name), judged.variant().expectations().stream().map(Expectation::subject)).toList(), subject));
     }
 
     private static List<String> with(Judged judged, Verdict.Status status) {

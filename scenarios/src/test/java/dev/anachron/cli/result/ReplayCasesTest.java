@@ -97,7 +97,7 @@ class ReplayCasesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "pause-every | faults.1.for=3s | pauses gc: { on: leader, pause: 3s, every: 10s }",
+                "pause-every | faults.1.for=3s | pauses gc: { on: leader, retarget: true, pause: 3s, every: 10s }",
                 "pause-every | random={crash: 1} | random faults need 'nemesis'",
                 "redis-no-replica | cluster.settings={} | includes 3 watchers without data; expected nodes: 6"
             })

@@ -58,7 +58,7 @@ public final class MeasureSentences {
                 share ? number(100 * result.value(), "%") : number(result.value(), unit));
     }
 
-    private static String number(double value, String unit) {
+    public static String number(double value, String unit) {
         if (!Double.isFinite(value)) {
             return Double.isNaN(value) ? "not measured" : "longer than the run";
         }

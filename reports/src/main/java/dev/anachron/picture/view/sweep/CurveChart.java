@@ -30,23 +30,20 @@ final class CurveChart {
             Optional<Factor> axis,
             Map<String, List<Estimate>> lines,
             List<Estimate> compared) {
-        Axis.Numbers results = SweepAxes.of(
-                quantity,
-                compared,
-                axis.map(SweepAxes::of).filter(SweepAxes::isLogarithmic).isPresent());
-        SweepMarks marks = new SweepMarks();
+        Axis.Numbers results = axis.map(factor -> SweepAxes.against(factor, quantity, compared)).orElseGet(() -> SweepAxes.of(quantity, compared));
+        SweepMarks marks = new SweepMarks(true);
         int number = 0;
         for (var line : lines.entrySet()) {
             List<Estimate> known = line.getValue();
             if (axis.isPresent()) {
-                line(line.getKey(), number, known, axis.get(), results, marks);
+                line(line.getKey(), Role.numbered(number), number % 2 == 1, known, axis.get(), results, marks);
             } else {
                 row(number, known.get(0), results, marks);
             }
             number++;
         }
         return axis.isPresent()
-                ? new Figure(heading, SweepAxes.of(axis.get()), results, marks.all())
+                ? new Figure(heading, SweepAxes.of(axis.get(), results.scale()), results, marks.all())
                 : new Figure(
                         heading,
                         results,
@@ -54,21 +51,18 @@ final class CurveChart {
                         marks.all());
     }
 
-    private static void line(
-            String name,
-            int number,
+    static void line(String name, Role role, boolean dashed,
             List<Estimate> line,
             Factor axis,
             Axis.Numbers y,
             SweepMarks marks) {
-        Role role = Role.numbered(number);
         List<Vertex> means = new ArrayList<>();
         Deque<Vertex> band = new ArrayDeque<>();
         for (Estimate one : line) {
             double x = axis.number(one.cell());
             Vertex at = new Vertex(x, SweepAxes.place(one, y));
-            marks.point(one, role, at, one.result().atLeast() ? "at least" : "");
-            if (Double.isFinite(one.mean()) && !one.result().atLeast()) {
+            marks.point(one, role, at, "");
+            if (Double.isFinite(one.result().value())) {
                 means.add(at);
                 band.addFirst(new Vertex(x, SweepAxes.place(one.low(), y)));
                 band.addLast(new Vertex(x, SweepAxes.place(one.high(), y)));
@@ -79,7 +73,7 @@ final class CurveChart {
         } else if (!means.isEmpty()) {
             marks.add(SweepMarks.bar(role, band.getFirst(), band.getLast()));
         }
-        marks.add(SweepMarks.line(name, number, means));
+        marks.add(new Series.Line(name, role, false, dashed, means));
     }
 
     private static void row(int lane, Estimate one, Axis.Numbers x, SweepMarks marks) {
@@ -88,7 +82,7 @@ final class CurveChart {
                 "",
                 Role.FIRST,
                 List.of(new Series.Label(
-                        lane, one.text() + (one.failure().isPresent() ? ", failing" : "")))));
+                        lane, Amounts.mean(one)))));
     }
     /** A row for each cell, with a mark for each client's curve. */
     static Figure byClient(
@@ -98,7 +92,7 @@ final class CurveChart {
             List<Curve> curves,
             List<Estimate> compared) {
         Axis.Numbers x = SweepAxes.of(quantity, compared);
-        SweepMarks marks = new SweepMarks();
+        SweepMarks marks = new SweepMarks(true);
         for (int number = 0; number < curves.size(); number++) {
             Role role = Role.numbered(number);
             Map<String, List<Estimate>> lines = curves.get(number).lines();
@@ -115,7 +109,7 @@ final class CurveChart {
         return new Figure(heading, x, new Axis.Lanes("", rows), marks.all());
     }
 
-    private static void interval(
+    static void interval(
             Estimate one, Role role, double y, Axis.Numbers x, SweepMarks marks) {
         marks.point(one, role, new Vertex(SweepAxes.place(one, x), y), "");
         if (one.result().isAbsent()) {

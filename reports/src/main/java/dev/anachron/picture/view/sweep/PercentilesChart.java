@@ -12,7 +12,6 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Latencies;
-import dev.anachron.sweep.Remarks;
 
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -37,7 +36,7 @@ final class PercentilesChart {
         return lines.stream().map(line -> line.get(at)).toList();
     }
 
-    static Optional<Figure> of(Curve latency, String seeds, int most) {
+    static Optional<Figure> of(Curve latency,  int most) {
         boolean reads = latency.quantity().latency().orElseThrow().reads();
         List<Estimate> cells = cells(latency);
         List<Series> series = new ArrayList<>();
@@ -49,9 +48,7 @@ final class PercentilesChart {
             all.addAll(line);
             series.add(SweepMarks.line(
                     latency.name(cell.cell())
-                            + cell.failure()
-                                    .map(why -> " (" + why + ")")
-                                    .orElse(cell.tally().overloaded() > 0 ? " (overloaded)" : ""),
+                            + (cell.result().failures().areMany() ? " (" + cell.result().failures().text() + ")" : 2 * cell.tally().overloaded() > cell.tally().runs() ? " (overloaded)" : ""),
                     series.size(),
                     line));
         }
@@ -64,15 +61,11 @@ final class PercentilesChart {
         DoubleSummaryStatistics heights = SweepAxes.finite(all.stream().mapToDouble(Vertex::y));
         String kind = Latencies.kind(reads);
         String title = "Latency of " + kind + "s by percentile"
-                + SelectedMeasure.suffix(latency.topic().about());
+                + SelectedMeasure.suffix(latency.variables().about());
         return Optional.of(new Figure(
                 new Figure.Heading(
                         title,
-                        "Means of " + seeds + ", as far as the runs have enough " + kind + "s"
-                                + (cells.size() > most ? "; the first " + most + " settings" : "")
-                                + Remarks.reservation(latency)
-                                        .map(clause -> "; " + clause)
-                                        .orElse(""),
+                        cells.size() > most ? "The first " + most + " settings" : "",
                         title + ".",
                         ""),
                 new Axis.Numbers(

@@ -23,49 +23,52 @@ final class SweepAxes {
 
     private SweepAxes() {}
 
-    /** Logarithmic if the values are spread more evenly so. */
-    static Axis of(Factor factor) {
-        double[] values = factor.numbers().values().stream()
-                .mapToDouble(one -> one)
-                .sorted()
-                .toArray();
-        double least = values[0];
-        double most = values[values.length - 1];
-        boolean logarithmic = least > 0
-                && most >= LOG_RATIO * least
-                && values.length > 2
-                && widestGap(values, Scale.LOG) < widestGap(values, Scale.LINEAR);
-        Axis.Numbers axis = around(factor.words(), factor.unit(), logarithmic, least, most);
-        return values.length > TICKS_AT_MOST
-                ? axis
-                : new Axis.Ticked(axis, DoubleStream.of(values).boxed().toList());
+    /** Whether the values are spread more evenly on a logarithmic axis. */
+    private static boolean suitsLogarithm(Factor factor) {
+        double[] values = sorted(factor);
+        return values[0] > 0 && values[values.length - 1] >= LOG_RATIO * values[0] && values.length > 2
+                && gaps(values, Scale.LOG).getMax() < gaps(values, Scale.LINEAR).getMax();
     }
 
-    private static double widestGap(double[] sorted, Scale scale) {
-        return IntStream.range(1, sorted.length)
-                        .mapToDouble(i -> scale.position(sorted[i]) - scale.position(sorted[i - 1]))
-                        .max()
-                        .orElseThrow()
-                / (scale.position(sorted[sorted.length - 1]) - scale.position(sorted[0]));
+    /** The values have ticks of their own, if there is room for these. */
+    static Axis of(Factor factor, Scale scale) {
+        double[] values = sorted(factor);
+        Axis.Numbers axis = around(factor.words(), factor.unit(), scale == Scale.LOG, values[0], values[values.length - 1]);
+        return gaps(values, scale).getMin() < 1.0 / TICKS_AT_MOST ? axis : new Axis.Ticked(axis, DoubleStream.of(values).boxed().toList());
     }
 
-    static boolean isLogarithmic(Axis axis) {
-        return (axis instanceof Axis.Ticked ticked ? ticked.numbers() : axis)
-                        instanceof Axis.Numbers numbers
-                && numbers.scale() == Scale.LOG;
+    private static double[] sorted(Factor factor) {
+        return factor.numbers().values().stream().mapToDouble(one -> one).sorted().toArray();
     }
+
+    /** The distances between neighbours, as shares of the whole range. */
+    private static DoubleSummaryStatistics gaps(double[] sorted, Scale scale) {
+        double range = scale.position(sorted[sorted.length - 1]) - scale.position(sorted[0]);
+        return IntStream.range(1, sorted.length).mapToDouble(i -> (scale.position(sorted[i]) - scale.position(sorted[i - 1])) / range).summaryStatistics();
+    }
+
 
     static Axis.Numbers of(Quantity quantity, List<Estimate> estimates) {
-        return of(quantity, estimates, false);
+        return of(quantity, estimates, VERY_WIDE_RATIO);
     }
 
-    /** @param besideLog whether the other axis is logarithmic; a proportional result is a straight line only if both are, or neither */
-    static Axis.Numbers of(Quantity quantity, List<Estimate> estimates, boolean besideLog) {
+    static Axis.Numbers linear(Quantity quantity, List<Estimate> estimates) {
+        return of(quantity, estimates, Double.POSITIVE_INFINITY);
+    }
+
+    /** A proportional result is a straight line only if both axes are logarithmic, or neither. So the setting's axis takes this scale. */
+    static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
+        return suitsLogarithm(factor) ? of(quantity, estimates, VERY_WIDE_RATIO) : linear(quantity, estimates);
+    }
+
+    /** @param logRatio the ratio of the greatest and the least mean from which the axis is logarithmic */
+    private static Axis.Numbers of(Quantity quantity, List<Estimate> all, double logRatio) {
+        List<Estimate> estimates = all.stream().filter(one -> !one.result().isAbsent()).toList();
         DoubleSummaryStatistics means = finite(estimates.stream().mapToDouble(Estimate::mean));
         double most = finite(estimates.stream().mapToDouble(Estimate::high)).getMax();
-        if (quantity.unit().equals("%") && means.getCount() > 0 && means.getMin() > 80) {
+        if (quantity.unit().equals("%") && quantity.moreIsBetter() && means.getCount() > 0 && means.getMin() > 80) {
             return around(
-                    quantity.words(),
+                    quantity.label(),
                     "%",
                     false,
                     Math.min(
@@ -77,15 +80,15 @@ final class SweepAxes {
         // Results without a number are marked at the upper edge.
         double top = Math.min(
                 quantity.unit().equals("%") ? 100 : Double.POSITIVE_INFINITY,
-                most * (means.getCount() < estimates.size() ? 1.25 : 1));
+                most * (means.getCount() < all.size() ? 1.25 : 1));
 
         double bottom = Math.min(
                 0, finite(estimates.stream().mapToDouble(Estimate::low)).getMin());
         boolean logarithmic = bottom == 0
                 && !quantity.unit().equals("%")
-                && spans(means, besideLog ? LOG_RATIO : VERY_WIDE_RATIO);
+                && spans(means, logRatio);
         return around(
-                quantity.words(),
+                quantity.label(),
                 quantity.unit(),
                 logarithmic,
                 logarithmic ? means.getMin() : bottom,

@@ -5,10 +5,8 @@ import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.sweep.Curve;
-import dev.anachron.sweep.CurveSentence;
 import dev.anachron.sweep.Curves;
 import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.FailingSettings;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
 
@@ -34,26 +32,25 @@ public final class SweepCharts {
 
     private final Map<String, Figure> charts = new LinkedHashMap<>();
     private final Summary summary;
-    private final String seeds;
-    private final Function<Curve, String> subtitles;
+    
+    
 
-    private SweepCharts(Summary summary, Function<Curve, String> subtitles) {
-        this.subtitles = subtitles;
+    private SweepCharts(Summary summary) {
         this.summary = summary;
-        this.seeds = Counts.grouped(summary.seeds(), "seed");
+        
     }
 
     /** By the name of their file, the answer first. */
     public static Map<String, Figure> of(Summary summary) {
-        SweepCharts all = new SweepCharts(summary, CurveSentence::forChart);
-        all.addCurves(summary.topic().question());
+        SweepCharts all = new SweepCharts(summary);
+        all.addCurves(summary.variables().question());
         all.charts.putAll(ofLatency(summary));
         return all.charts;
     }
 
-    /** The curves that the scenario asks for, without the question and the findings, for a page that has those above. */
+    /** The curves that the scenario asks for, without the question, for a page that has it above. */
     public static Map<String, Figure> belowAnswer(Summary summary) {
-        SweepCharts all = new SweepCharts(summary, CurveSentence::warnings);
+        SweepCharts all = new SweepCharts(summary);
         all.addCurves("");
         return all.charts;
     }
@@ -76,7 +73,7 @@ public final class SweepCharts {
 
     /** The trade-offs and the percentiles. */
     public static Map<String, Figure> ofLatency(Summary summary) {
-        SweepCharts all = new SweepCharts(summary, CurveSentence::forChart);
+        SweepCharts all = new SweepCharts(summary);
         Curves curves = summary.curves();
         DoubleSummaryStatistics latencies = curves.latency().means();
         if (curves.asked().stream().allMatch(one -> one.quantity().latency().isEmpty())
@@ -92,9 +89,14 @@ public final class SweepCharts {
                 all.tradeOff("staleness", curves.staleness());
             }
         }
-        PercentilesChart.of(curves.latency(), all.seeds, LINES_PER_CHART)
+        PercentilesChart.of(curves.latency(),  LINES_PER_CHART)
                 .ifPresent(figure -> all.charts.put("percentiles", figure));
         return all.charts;
+    }
+
+    /** The name of the chart that a reader should see first. */
+    public static String first(Summary summary) {
+        return summary.variables().about().isEmpty() ? "overview" : "curve";
     }
 
     /** The line in the corner of each file. */
@@ -110,21 +112,21 @@ public final class SweepCharts {
     }
 
     private static String title(Quantity quantity) {
-        return "The " + quantity.words();
+        return "The " + quantity.label();
     }
 
     private void curve(String name, String title, Curve curve) {
         if (curve.estimates().stream()
-                .anyMatch(one -> !one.result().isAbsent() || one.failure().isPresent())) {
+                .anyMatch(one -> !one.result().isAbsent() || one.leavesRequestsOut() || one.tally().ended() < one.tally().runs())) {
             add(
                     name,
                     title,
-                    subtitles.apply(curve),
+                    
                     curve.lines(),
                     (heading, lines) -> CurveChart.of(
                             heading,
                             curve.quantity(),
-                            summary.topic().axis(),
+                            summary.variables().axis(),
                             lines,
                             compared(List.of(curve))));
         }
@@ -133,7 +135,7 @@ public final class SweepCharts {
     /** The numbers that share a scale: all parts of a chart, and all bars of one measure or of latencies. */
     private List<Estimate> compared(List<Curve> drawn) {
         Curve first = drawn.get(0);
-        Stream<Curve> curves = summary.topic().axis().isPresent()
+        Stream<Curve> curves = summary.variables().axis().isPresent()
                 ? drawn.stream()
                 : summary.curves().asked().stream()
                         .filter(one -> first.quantity().latency().isPresent()
@@ -155,12 +157,11 @@ public final class SweepCharts {
                     .forEach((name, line) -> all.put(
                             (name + (clients.isEmpty() ? " all" : " @" + clients)).strip(), line));
         }
-        Quantity whole = summary.topic().quantity(measure);
-        if (summary.topic().axis().isEmpty()) {
+        Quantity whole = summary.variables().quantity(measure);
+        if (summary.variables().axis().isEmpty()) {
             add(
                     "curve-" + measure,
                     title(whole) + ", by client",
-                    "",
                     curves.get(0).lines(),
                     (heading, rows) -> CurveChart.byClient(
                             heading, whole, List.copyOf(rows.keySet()), curves, compared(curves)));
@@ -168,10 +169,9 @@ public final class SweepCharts {
             add(
                     "curve-" + measure,
                     title(whole) + ", by client",
-                    "",
                     all,
                     (heading, lines) -> CurveChart.of(
-                            heading, whole, summary.topic().axis(), lines, compared(curves)));
+                            heading, whole, summary.variables().axis(), lines, compared(curves)));
         }
     }
 
@@ -180,12 +180,7 @@ public final class SweepCharts {
         add(
                 "latency-" + name,
                 "Latency against " + name,
-                (summary.topic()
-                                        .axis()
-                                        .map(axis -> "Each line follows the " + axis.words() + ".")
-                                        .orElse("")
-                                + FailingSettings.sentences(latency))
-                        .strip(),
+                
                 latency.lines(),
                 (heading, lines) -> TradeOffChart.of(heading, latency, lines, other));
     }
@@ -194,10 +189,10 @@ public final class SweepCharts {
     private void add(
             String name,
             String title,
-            String subtitle,
+            
             Map<String, List<Estimate>> lines,
             BiFunction<Figure.Heading, Map<String, List<Estimate>>, Figure> chart) {
-        int most = summary.topic().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
+        int most = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
         int parts = (lines.size() + most - 1) / most;
         int size = (lines.size() + parts - 1) / parts;
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
@@ -206,7 +201,7 @@ public final class SweepCharts {
                     .skip((long) part * size)
                     .limit(size)
                     .forEach(line -> some.put(line.getKey(), line.getValue()));
-            String below = parts == 1 ? subtitle : "Part " + (part + 1) + " of " + parts;
+            String below = parts == 1 ? "" : "Part " + (part + 1) + " of " + parts;
             charts.put(
                     part == 0 ? name : name + "-" + (part + 1),
                     chart.apply(new Figure.Heading(title, below, title + " " + below, ""), some));

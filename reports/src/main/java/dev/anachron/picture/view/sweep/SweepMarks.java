@@ -1,12 +1,17 @@
 package dev.anachron.picture.view.sweep;
 
+import dev.anachron.check.Measurement;
+
+import dev.anachron.report.BrokenPromises;
+
+import dev.anachron.sweep.Tally;
+
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.Remarks;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,60 +25,51 @@ final class SweepMarks {
     private final List<Series> below = new ArrayList<>();
     private final List<Series> points = new ArrayList<>();
     private final Map<Shape, String> legend = new EnumMap<>(Shape.class);
-    private final List<Series.Point> failing = new ArrayList<>();
+    private final List<Series.Point> unanswered = new ArrayList<>();
     private final List<Series.Point> broken = new ArrayList<>();
     /** The promises that broke at all of those points. */
     private final Set<String> common = new TreeSet<>();
+
+    private final boolean alone;
+
+    /** @param alone whether the chart shows one number, and so must mark what the others would show */
+    SweepMarks(boolean alone) {
+        this.alone = alone;
+    }
 
     void add(Series series) {
         below.add(series);
     }
 
     void point(Estimate estimate, Role role, Vertex at, String note) {
-        if (estimate.failure().isPresent()) {
-            failing.add(new Series.Point(
-                    at,
-                    true,
-                    Double.isFinite(estimate.mean())
-                            ? note
-                            : (note + " " + estimate.text()).strip()));
-            points.add(new Series.Points(
-                    "", role, Shape.CIRCLE, List.of(new Series.Point(at, false, ""))));
-        } else if (!estimate.result().isAbsent()) {
-            working(estimate, role, at, note);
+        Measurement result = estimate.result();
+        boolean hasNumber = Double.isFinite(result.value());
+        if (estimate.leavesRequestsOut() && (alone || !hasNumber || result.failures().areMany())) {
+            unanswered.add(new Series.Point(at, true, ""));
+        } else if (result.isAbsent()) {
+            return;
         }
-        if (!estimate.result().isAbsent()) {
+        String label = hasNumber ? note : (note.isEmpty() ? "" : note + ": ") + Amounts.mean(estimate);
+        Shape shape = shape(estimate);
+        points.add(new Series.Points("", role, shape, List.of(new Series.Point(at, shape != Shape.CIRCLE, label))));
+        if (alone && hasNumber) {
             brokenPromises(estimate, at);
         }
     }
 
-    private void working(Estimate estimate, Role role, Vertex at, String note) {
-        boolean overloaded = estimate.tally().overloaded() > 0;
-        Shape shape = overloaded
-                ? Shape.TRIANGLE
-                : Double.isInfinite(estimate.mean())
-                        ? Shape.CROSS
-                        : estimate.tally().expectations().stream()
-                                        .anyMatch(one -> one.outcome() == SearchOutcome.NOT_MET)
-                                ? Shape.SQUARE
-                                : Shape.CIRCLE;
-        if (shape != Shape.CIRCLE) {
-            legend.put(
-                    shape,
-                    overloaded
-                            ? "overloaded"
-                            : shape == Shape.SQUARE ? "missed an expectation" : estimate.text());
+    private Shape shape(Estimate estimate) {
+        Tally tally = estimate.tally();
+        if (2 * tally.overloaded() > tally.runs()) {
+            return inLegend(Shape.DIAMOND, "overloaded");
+        } else if (estimate.lowerBounds() > 0) {
+            return inLegend(Shape.TRIANGLE, "lower bound");
         }
-        points.add(new Series.Points(
-                "",
-                role,
-                shape,
-                List.of(new Series.Point(
-                        at,
-                        shape != Shape.CIRCLE,
-                        overloaded && Double.isInfinite(estimate.mean())
-                                ? (note + " " + estimate.text()).strip()
-                                : note))));
+        return alone && tally.outcome() == SearchOutcome.NOT_MET ? inLegend(Shape.SQUARE, "missed an expectation") : Shape.CIRCLE;
+    }
+
+    private Shape inLegend(Shape shape, String name) {
+        legend.put(shape, name);
+        return shape;
     }
 
     private void brokenPromises(Estimate estimate, Vertex at) {
@@ -101,13 +97,13 @@ final class SweepMarks {
                 (shape, name) -> all.add(new Series.Points(name, Role.PLAIN, shape, List.of())));
         if (!broken.isEmpty()) {
             all.add(new Series.Points(
-                    "broke " + Remarks.strongest(common).stream().findFirst().orElse("a promise"),
+                    "broke " + common.stream().min(BrokenPromises.gravestFirst()).orElse("a promise"),
                     Role.VIOLATION,
                     Shape.HOLLOW_DIAMOND,
                     broken));
         }
         all.addAll(Series.withMarks(
-                new Series.Points("failing", Role.VIOLATION, Shape.CROSS, failing)));
+                new Series.Points(alone ? "some requests got no answer" : "5 % or more got no answer", Role.VIOLATION, Shape.CROSS, unanswered)));
         return all;
     }
 

@@ -28,8 +28,8 @@ final class TradeOffChart {
         Axis.Numbers x = SweepAxes.of(other.quantity(), other.estimates());
         Axis.Numbers y = SweepAxes.of(latency.quantity(), latency.estimates());
         Map<String, List<Estimate>> others = other.lines();
-        SweepMarks marks = new SweepMarks();
-        Optional<Factor> axis = latency.topic().axis();
+        SweepMarks marks = new SweepMarks(true);
+        Optional<Factor> axis = latency.variables().axis();
         Set<String> named = new HashSet<>();
         int number = 0;
         for (var line : lines.entrySet()) {
@@ -40,9 +40,9 @@ final class TradeOffChart {
                 Estimate across =
                         Objects.requireNonNull(others.get(line.getKey())).get(i);
                 Estimate marked =
-                        up.failure().isEmpty() && across.failure().isPresent() ? across : up;
+                        !up.leavesRequestsOut() && across.leavesRequestsOut() ? across : up;
                 boolean placed = !up.result().isAbsent() && Double.isFinite(across.mean());
-                if (!placed && marked.failure().isEmpty()) {
+                if (!placed && !marked.leavesRequestsOut()) {
                     continue;
                 }
                 Vertex at = new Vertex(SweepAxes.place(across, x), SweepAxes.place(up, y));
@@ -52,7 +52,7 @@ final class TradeOffChart {
                         marked,
                         role,
                         at,
-                        noted && (axis.isEmpty() || named.add(across.text() + up.text()))
+                        noted && (axis.isEmpty() || named.add(Amounts.mean(across) + Amounts.mean(up)))
                                 ? axis.map(factor -> factor.value(up.cell())).orElse(line.getKey())
                                 : "");
                 if (!placed) {

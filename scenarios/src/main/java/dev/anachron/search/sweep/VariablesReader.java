@@ -6,10 +6,10 @@ import dev.anachron.load.Source;
 import dev.anachron.load.experiment.Amount;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.sweep.DefaultLabels;
+import dev.anachron.answer.SweepLabels;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Topic;
+import dev.anachron.sweep.Variables;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,11 +19,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Finds the topic of a sweep from its scenario and its cells, which a stored sweep has, too. */
-final class Topics {
-    private Topics() {}
+/** Finds the variables of a sweep from its scenario and its cells, which a stored sweep has, too. */
+final class VariablesReader {
+    private VariablesReader() {}
 
-    static Topic of(Source scenario, Design design) throws InvalidScenarioException {
+    static Variables of(Source scenario, Design design) throws InvalidScenarioException {
         SweepSection section = SweepSection.of(scenario);
         List<Factor> factors = IntStream.range(0, design.cells().get(0).sets().size())
                 .mapToObj(index -> factor(
@@ -34,19 +34,18 @@ final class Topics {
                                 .distinct()
                                 .toList()))
                 .toList();
-        return new Topic(
+        return new Variables(
                 ScenarioLoader.heading(scenario).question(),
                 section.about(),
                 section.also(),
                 section.isPresent(),
-                factors,
-                section.labels());
+                factors, name -> SweepLabels.ofQuantity(name, section.labels()));
     }
 
     /** A value such as {@code 150ms..300ms} counts as its lower end. */
     private static Factor factor(int index, Map<String, String> labels, List<String> sets) {
         String path = Grid.path(sets.get(0));
-        String words = labels.getOrDefault(path, DefaultLabels.ofPath(path));
+        String words = labels.getOrDefault(path, SweepLabels.ofPath(path));
         Factor names = new Factor(index, path, words, "", Map.of());
         Map<String, Double> numbers = new LinkedHashMap<>();
         SortedSet<String> units = new TreeSet<>();

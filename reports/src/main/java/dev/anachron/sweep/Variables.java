@@ -1,5 +1,7 @@
 package dev.anachron.sweep;
 
+import java.util.function.UnaryOperator;
+
 import dev.anachron.check.SelectedMeasure;
 
 import java.util.List;
@@ -7,23 +9,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a sweep is to find out.
+ * What a sweep varies, and what it measures.
  *
  * @param about the measure or promise of the answer; empty if the scenario names none
  * @param also further ones with a chart
  * @param planned whether the scenario describes its own sweep
- * @param labels the author's words for paths and measures
+ * @param labels gives the words for a measure or promise
  */
-public record Topic(
+public record Variables(
         String question,
         String about,
         List<String> also,
         boolean planned,
         List<Factor> factors,
-        Map<String, String> labels) {
+        UnaryOperator<String> labels) {
     public Quantity quantity(String name) {
-        String ofAll = labels.getOrDefault(SelectedMeasure.wholeOf(name), "");
-        return Quantity.of(name).labelled(labels.getOrDefault(name, ofAll));
+        return Quantity.of(name).labelled(labels.apply(name));
     }
 
     /** The setting on the x axis: the first one with numbers. */

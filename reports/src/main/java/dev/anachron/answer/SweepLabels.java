@@ -1,10 +1,18 @@
-package dev.anachron.sweep;
+package dev.anachron.answer;
+
+import dev.anachron.check.SelectedMeasure;
+
+import dev.anachron.check.words.MeasureWords;
+
+import java.util.regex.Pattern;
+
+import dev.anachron.sweep.Quantity;
 
 import java.util.List;
 import java.util.Map;
 
-/** Noun phrases for the paths that have no label. The first pattern that matches a key decides. */
-public final class DefaultLabels {
+/** Noun phrases for what a sweep varies and measures. The first pattern that matches a key decides. */
+public final class SweepLabels {
     private static final List<Map.Entry<String, String>> PATHS = List.of(
             Map.entry("cluster nodes", "number of nodes"),
             Map.entry("cluster disk write", "time of a disk write"),
@@ -18,11 +26,14 @@ public final class DefaultLabels {
             Map.entry("clients ([^ ]+) (.+)", "$2 of client $1"),
             Map.entry("faults ([^ ]+) for", "length of fault $1"),
             Map.entry("faults ([^ ]+) at", "start of fault $1"),
-            Map.entry("faults ([^ ]+) (.+)", "$2 of fault $1"),
+            Map.entry("faults ([^ ]+) delay by", "delay of fault $1"),
+ Map.entry("faults ([^ ]+) (.+)", "$2 of fault $1"),
             Map.entry("script ([^ ]+) at", "time of step $1"),
             Map.entry("measure from", "start of the measurement"));
 
-    private DefaultLabels() {}
+    private static final Pattern MAXIMA = Pattern.compile(".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
+
+    private SweepLabels() {}
 
     public static String ofPath(String key) {
         // The dot of a number such as 0.5ms stays.
@@ -33,5 +44,13 @@ public final class DefaultLabels {
                 .map(one -> parts.replaceFirst(one.getKey(), one.getValue()))
                 .orElse(parts)
                 .replace('-', ' ');
+    }
+
+    /** @param authors the author's own words, by the names of measures */
+    public static String ofQuantity(String name, Map<String, String> authors) {
+        String whole = SelectedMeasure.wholeOf(name);
+        String usual = Quantity.of(name).isChance() ? "chance of breaking " + whole : MeasureWords.of(whole).noun();
+        return (MAXIMA.matcher(whole).matches() ? "mean of each run's " : "")
+                + authors.getOrDefault(name, authors.getOrDefault(whole, usual)) + SelectedMeasure.suffix(name);
     }
 }

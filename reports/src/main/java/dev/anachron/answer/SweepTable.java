@@ -1,0 +1,150 @@
+package dev.anachron.answer;
+
+import dev.anachron.base.Digits;
+
+import java.util.HashMap;
+
+import java.util.ArrayList;
+
+import java.util.Comparator;
+
+import java.util.Map;
+
+import java.util.Objects;
+
+import dev.anachron.sweep.TableNumbers;
+
+import dev.anachron.check.SelectedMeasure;
+
+import dev.anachron.check.FailureCount;
+
+import java.util.stream.Stream;
+
+import java.util.List;
+
+import java.util.Optional;
+
+import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.Tally;
+import dev.anachron.sweep.Curve;
+import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.Factor;
+import dev.anachron.sweep.Share;
+import dev.anachron.answer.Table.Cell;
+import dev.anachron.answer.Table.Column;
+
+/** The table of a run, with the means of a sweep: a row for each setting. */
+public final class SweepTable {
+    private static final List<String> HEADINGS = List.of("read median", "read p99", "write median", "write p99", "stale", "oldest");
+
+    private final Summary summary;
+
+    /** The indexes of the settings, line by line of their curves. */
+    private final List<Integer> order;
+
+    /** The setting on the axis comes last, since it changes from row to row. */
+    private final List<Factor> factors;
+
+    private SweepTable(Summary summary) {
+        this.summary = summary;
+        Curve answer = summary.curves().answer();
+        Map<Estimate, Integer> indexes = new HashMap<>();
+        answer.estimates().forEach(one -> indexes.put(one, indexes.size()));
+        this.order = answer.lines().values().stream().flatMap(List::stream).map(one -> Objects.requireNonNull(indexes.get(one))).toList();
+        this.factors = summary.variables().factors().stream()
+                .sorted(Comparator.comparing(one -> summary.variables().axis().equals(Optional.of(one)))).toList();
+    }
+
+    /**
+     * Makes the table.
+     *
+     * @param most the greatest number of rows in each part
+     * @param rest says where further rows are
+     */
+    public static RunTable of(Summary summary, int most, String rest) {
+        SweepTable sweep = new SweepTable(summary);
+        SweepColumns columns = new SweepColumns(summary, sweep.order);
+        List<String> notes = new ArrayList<>();
+        OutcomeTable asked = sweep.outcomes();
+        OutcomeTable numbers = sweep.outcomes();
+        OutcomeTable promises = sweep.outcomes();
+        columns.addAsked(asked, notes);
+        columns.addNumbers(numbers);
+        columns.addPromises(promises);
+        new SweepWindows(columns.tallies()).addTo(numbers, notes);
+        sweep.fewSamples().ifPresent(notes::add);
+ if (summary.tallies().stream().anyMatch(SweepTable::hidesOutage)) { notes.add("Few requests meet an outage, so a p99 can hide it."); }
+        List<Table> parts = List.of(asked.table(), sweep.requests(), numbers.table(), promises.table());
+        int rows = parts.stream().mapToInt(part -> part.rows().size()).max().orElse(0);
+        if (rows > most) {
+            notes.add(0, "Only the first " + most + " of " + Digits.grouped(rows) + " rows are shown; " + rest + ".");
+        }
+        return new RunTable(parts.stream().map(part -> part.firstRows(most)).toList(), notes,
+                new RunTable.Common(Stream.of(asked, promises, numbers).flatMap(one -> one.common("settings").lines().stream()).toList()));
+    }
+
+    private OutcomeTable outcomes() {
+        return new OutcomeTable(nameColumns(), order.stream().map(this::names).toList());
+    }
+
+    private List<Column> nameColumns() {
+        return withVariant("variant", factors.stream().map(Factor::words)).map(Column::words).toList();
+    }
+
+    private List<Cell> names(int setting) {
+        Tally tally = summary.tallies().get(setting);
+        return withVariant(tally.cell().variant(), factors.stream().map(one -> one.value(tally.cell()))).map(Cell::of).toList();
+    }
+
+    private Stream<String> withVariant(String variant, Stream<String> others) {
+        return summary.curves().answer().hasVariants() ? Stream.concat(Stream.of(variant), others) : others;
+    }
+
+    private Table requests() {
+        boolean failures = summary.tallies().stream().anyMatch(tally -> failures(tally, "").failed() > 0);
+        List<Column> columns = new ArrayList<>(nameColumns());
+        columns.addAll(List.of(Column.words("clients"), Column.number("answered")));
+        HEADINGS.forEach(heading -> columns.add(Column.number(heading)));
+        List<List<Cell>> rows = new ArrayList<>();
+        for (int setting : order) {
+            Tally tally = summary.tallies().get(setting);
+            for (String clients : tally.clients()) {
+                List<Cell> numbers = TableNumbers.OF_CLIENTS.stream()
+                        .map(name -> ofRequests(summary.curves().ofTable(name, clients).estimates().get(setting))).toList();
+                if (!numbers.stream().allMatch(Cell.EMPTY::equals)) {
+                    List<Cell> row = new ArrayList<>(names(setting));
+                    row.add(Cell.of(clients));
+                    row.add(failures ? Cell.of(SweepColumns.percent(1 - failures(tally, clients).share())) : Cell.EMPTY);
+                    row.addAll(numbers);
+                    rows.add(row);
+                }
+            }
+        }
+        return Table.of(columns, rows);
+    }
+
+    private static FailureCount failures(Tally tally, String clients) {
+        return tally.failures(true, clients).plus(tally.failures(false, clients));
+    }
+
+    /** As in a run, reads that were never stale have no oldest one. */
+    private static Cell ofRequests(Estimate estimate) {
+        boolean noAge = SelectedMeasure.wholeOf(estimate.quantity().name()).equals("staleness.max") && estimate.mean() == 0;
+        return noAge || estimate.measured() == 0 ? Cell.EMPTY : SweepColumns.mean(estimate);
+    }
+
+    private Optional<String> fewSamples() {
+        return summary.tallies().stream()
+                .flatMap(tally -> tally.clients().stream().flatMap(clients -> Stream.of(true, false)
+                        .map(reads -> tally.failures(reads, clients).all()).filter(sent -> sent > 0 && sent < 100 * tally.ended())))
+                .findFirst()
+                .map(few -> "In a run with under 100 reads or writes, their p99 is the slowest one.");
+    }
+
+    private static boolean hidesOutage(Tally tally) {
+        return tally.mean("unavailable-for") > 0 && tally.clients().stream()
+                .flatMap(clients -> Stream.of("latency.read.p99", "latency.write.p99").map(name -> TableNumbers.selected(name, clients)))
+                .noneMatch(p99 -> 4 * tally.tableMean(p99) > tally.mean("unavailable-for"));
+    }
+}

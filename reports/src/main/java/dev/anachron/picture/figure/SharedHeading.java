@@ -1,0 +1,53 @@
+package dev.anachron.picture.figure;
+
+import java.util.List;
+
+import java.util.Collection;
+
+import dev.anachron.picture.figure.Overview.Column;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Mark.Plot.Tick;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Style;
+
+/** Writes one title and one legend above several figures. */
+record SharedHeading(Canvas canvas, double width) {
+    static final double MARGIN = 14;
+    static final Lettering BODY = Lettering.plain(13, false);
+    private static final Lettering TITLE = Lettering.plain(21, true);
+
+    /** Returns where the heading ends. */
+    double write(String title, String note, Collection<Series> keys) {
+        double room = width - 2 * MARGIN;
+        double y = lines(note, BODY, MARGIN, lines(title, TITLE, MARGIN, 4, room), room) + 22;
+        double x = MARGIN;
+        for (Series series : keys) {
+            String name = TextWidth.cut(series.name(), BODY, width - 6 * MARGIN);
+            double keyWidth = 34 + BODY.width(name);
+            if (x + keyWidth > width) {
+                x = MARGIN;
+                y += 17;
+            }
+            canvas.add(MarkLayout.key(series, new Position(x + 10, y - 5)));
+            canvas.text(BODY, Anchor.START, x + 22, y, name);
+            x += keyWidth;
+        }
+        return y + 4;
+    }
+
+    /** Writes a text in up to three lines, and returns where it ends. */
+    double lines(String words, Lettering look, double x, double top, double room) {
+        double y = top;
+        for (String line : words.isEmpty() ? List.<String>of() : TextWidth.lines(words, look, room, 3)) {
+            y += look.size() + 3;
+            canvas.text(look, Anchor.START, x, y, line);
+        }
+        return y;
+    }
+}

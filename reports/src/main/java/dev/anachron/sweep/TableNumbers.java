@@ -1,0 +1,115 @@
+package dev.anachron.sweep;
+
+import dev.anachron.check.measure.ShownLatency;
+
+import dev.anachron.base.SimTime;
+
+import dev.anachron.base.Measuring;
+
+import java.util.ArrayList;
+
+import dev.anachron.base.NodeId;
+
+import java.util.TreeMap;
+
+import dev.anachron.check.measure.LeaderChanges;
+
+import dev.anachron.report.GroupNumbers;
+
+import dev.anachron.report.BrokenPromises;
+
+import java.io.Serializable;
+
+import dev.anachron.report.Judged;
+
+import java.util.stream.Stream;
+
+import dev.anachron.check.Dossier;
+
+import java.util.SortedMap;
+
+import java.util.List;
+
+import dev.anachron.check.measure.Deadline;
+
+import dev.anachron.check.Measurement;
+
+/**
+ * What a run contributes to the table of its sweep, beside its measures.
+ *
+ * @param clients the clients, groups or regions that have rows of their own; the empty name stands for all
+ * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited
+ * @param atLeast those of these numbers that are lower bounds
+ * @param broke the promises that the table of the run names as broken, the main one first
+ */
+public record TableNumbers(List<String> clients, SortedMap<String, Double> numbers, List<String> atLeast, List<String> broke) implements Serializable {
+    /** The sweeps of earlier releases have only their measures. */
+    public static final TableNumbers NONE = new TableNumbers(List.of(), new TreeMap<>(), List.of(), List.of());
+
+    /** The measures of each row of clients. */
+    public static final List<String> OF_CLIENTS = List.of("latency.read.p50", "latency.read.p99", "latency.write.p50", "latency.write.p99", "stale-share", "staleness.max");
+
+    /** The measures of each setting. */
+    public static final List<String> OF_SETTINGS = List.of("availability", "unavailable-for", "lost-writes", "aborts");
+
+    // These times are in milliseconds.
+    public static final String FROM = "window.from";
+    public static final String UNTIL = "window.until";
+    public static final String SHORTEST_DEADLINE = "deadline.min";
+    public static final String LONGEST_DEADLINE = "deadline.max";
+
+    /** 1 if the window leaves out the first election, otherwise 0. */
+    public static final String AFTER_ELECTION = "window.after-election";
+
+    /**
+     * Measures a run.
+     *
+     * @param asked the measures of the curves
+     * @param subject the measure or promise that the question is about
+     */
+    public static TableNumbers of(Judged judged, List<String> clients, List<String> asked, String subject) {
+        Dossier run = judged.dossier();
+        SortedMap<String, Double> numbers = measuring(run);
+        numbers.put(LeaderChanges.NAME, new LeaderChanges().measure(run));
+        List<String> atLeast = new ArrayList<>();
+        for (String name : Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {
+            ShownLatency.of(name, run).map(ShownLatency::value).ifPresent(sample -> {
+                numbers.put(name, sample.millis());
+                if (sample.over()) {
+                    atLeast.add(name);
+                }
+            });
+        }
+        for (String group : clients) {
+            GroupNumbers own = GroupNumbers.of(judged, group);
+            numbers.put(selected("stale-share", group), own.staleShare().value());
+            numbers.put(selected("staleness.max", group), own.oldest().value());
+        }
+        numbers.values().removeIf(number -> number.isNaN());
+        numbers.replaceAll((name, number) -> RunLine.Ran.asWritten(number));
+        return new TableNumbers(clients, numbers, atLeast, BrokenPromises.ofRunAbout(subject, judged));
+    }
+
+    private static SortedMap<String, Double> measuring(Dossier run) {
+        SortedMap<String, Double> numbers = new TreeMap<>();
+        Measuring measuring = run.load().measuring();
+        numbers.put(FROM, SimTime.toMillis(measuring.window().fromNanos()));
+        numbers.put(UNTIL, SimTime.toMillis(Math.min(run.endNanos(), measuring.window().toNanos())));
+        numbers.put(AFTER_ELECTION, measuring.window().equals(measuring.givenWindow()) ? 0.0 : 1.0);
+        for (NodeId client : run.byClient().keySet()) {
+            double millis = SimTime.toMillis(Deadline.nanos(client, run));
+            numbers.merge(SHORTEST_DEADLINE, millis, Math::min);
+            numbers.merge(LONGEST_DEADLINE, millis, Math::max);
+        }
+        return numbers;
+    }
+
+    static Stream<String> ofClients(List<String> clients) {
+        return clients.stream().flatMap(group -> OF_CLIENTS.stream().map(name -> selected(name, group)));
+    }
+
+    /** The name of a measure for some clients: {@code stale-share@europe}. */
+    public static String selected(String measure, String clients) {
+        return clients.isEmpty() ? measure : measure + "@" + clients;
+    }
+}
