@@ -115,8 +115,8 @@ final class GeneratedAnswer {
             // caused.
             wordings = wordings.stream()
                     .skip(story.has(Conclusion.Stale.class) ? Math.max(0, wordings.size() - 1) : 0)
-                    .map(one -> one + " " + opening + fault.get())
                     .toList();
+ wordings = Stream.concat(wordings.stream().map(one -> one + " " + opening + fault.get()), wordings.stream()).toList();
         }
         String scope = scope(finding, reruns);
         return Stream.of(

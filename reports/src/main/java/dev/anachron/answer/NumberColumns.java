@@ -1,10 +1,14 @@
 package dev.anachron.answer;
 
+import dev.anachron.report.Texts;
+
+import dev.anachron.base.Digits;
+
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
 import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
-import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.check.measure.Elections;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.words.MeasureSentences;
@@ -40,7 +44,7 @@ record NumberColumns(Report report, boolean complete) {
                                         Subjects.OUTAGE,
                                         "longest-wait",
                                         "lost-writes",
-                                        LeaderChanges.NAME,
+                                        Elections.LEADER_CHANGES,
                                         "aborts")
                                 .filter(name -> report.variants().stream()
                                         .anyMatch(one -> applies(name, one))),
@@ -52,8 +56,10 @@ record NumberColumns(Report report, boolean complete) {
     }
 
     private static Cell cell(Judged judged, String name) {
-        String text = Stream.concat(
-                        Measures.BESIDE_AVAILABILITY.stream(), Stream.of(new LeaderChanges()))
+        if (name.equals(Elections.LEADER_CHANGES)) {
+ double changes = Elections.leaderChanges(judged.dossier());
+ return Cell.of(Double.isNaN(changes) ? Texts.NOTHING : Digits.grouped((long) changes)); }
+ String text = Measures.BESIDE_AVAILABILITY.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .map(one -> MeasureSentences.amount(
@@ -75,7 +81,7 @@ record NumberColumns(Report report, boolean complete) {
             case "availability" -> served;
             case Subjects.OUTAGE -> served && value > 0;
             case "lost-writes" -> value > 0 || (value == 0 && Harm.isKept(judged, "durability"));
-            case LeaderChanges.NAME ->
+            case Elections.LEADER_CHANGES ->
                 Findings.number(judged, "elections")
                         > (judged.run().faults().isEmpty()
                                 ? judged.dossier().parts().size()
@@ -93,7 +99,7 @@ record NumberColumns(Report report, boolean complete) {
                         shown.violations().stream().limit(1).map(Finding::checker))
                 .filter(name -> Findings.measured(judged, name).isPresent()
                         && (complete || !isInRequests(name, shown)))
-                .map(name -> name.equals("elections") ? LeaderChanges.NAME : name);
+                .map(name -> name.equals("elections") ? Elections.LEADER_CHANGES : name);
     }
 
     /** A number over several groups of clients is in none of their rows. */

@@ -64,7 +64,7 @@ public record SweepAnswer(Summary summary) {
         summary.tallies().forEach(tally -> byName.put(name(tally),
                 tally.caveats().keySet().stream().map(one -> counted.computeIfAbsent(one, this::counted)).toList()));
         Stream<String> idle = summary.idle().entrySet().stream()
-                .map(same -> "‘" + same.getKey() + "’ ran the very same as ‘" + same.getValue() + "’: the difference changed no event.");
+                .map(same -> "‘" + same.getKey() + "’ ran the very same as ‘" + same.getValue() + "’: the difference changed no event, or the variant sets its own value.");
         return Stream.of(Caveat.sentences(byName).stream(), survivors().stream(), idle).flatMap(some -> some.limit(CAVEATS_AT_MOST)).toList();
     }
 

@@ -18,7 +18,7 @@ import java.util.Map;
 
 import dev.anachron.base.Counts;
 
-import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.check.measure.Elections;
 
 import dev.anachron.check.words.MeasureWords;
 
@@ -105,9 +105,9 @@ record SweepColumns(Summary summary, List<Integer> order) {
                 add(table, MeasureWords.label(name), curve, SweepColumns::mean);
             }
         }
-        if (any(one -> one.tableMean(LeaderChanges.NAME) > 0)) {
-            add(table, Column.number(MeasureWords.label(LeaderChanges.NAME)),
-                    one -> Double.isNaN(one.tableMean(LeaderChanges.NAME)) ? "" : Amounts.count(one.tableMean(LeaderChanges.NAME)));
+        if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
+            add(table, Column.number(MeasureWords.label(Elections.LEADER_CHANGES)),
+                    one -> Double.isNaN(one.tableMean(Elections.LEADER_CHANGES)) ? "" : Amounts.count(one.tableMean(Elections.LEADER_CHANGES)));
         }
         // A client that skips requests flatters their latency, and does not put its load on the store.
         boolean ofLoad = asked().stream().anyMatch(one -> LoadNotices.isOfLoad(one.quantity().name()));

@@ -12,7 +12,7 @@ import dev.anachron.base.NodeId;
 
 import java.util.TreeMap;
 
-import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.check.measure.Elections;
 
 import dev.anachron.report.GroupNumbers;
 
@@ -70,7 +70,7 @@ public record TableNumbers(List<String> clients, SortedMap<String, Double> numbe
     public static TableNumbers of(Judged judged, List<String> clients, List<String> asked, String subject) {
         Dossier run = judged.dossier();
         SortedMap<String, Double> numbers = measuring(run);
-        numbers.put(LeaderChanges.NAME, new LeaderChanges().measure(run));
+        numbers.put(Elections.LEADER_CHANGES, Elections.leaderChanges(run));
         List<String> atLeast = new ArrayList<>();
         for (String name : Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {
             ShownLatency.of(name, run).map(ShownLatency::value).ifPresent(sample -> {

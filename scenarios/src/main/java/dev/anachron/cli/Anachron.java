@@ -118,7 +118,7 @@ final class Anachron {
     private static final List<Class<?>> COMMANDS =
             GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
-    private static final String EXAMPLES = """
+    static final String EXAMPLES = """
             Examples:
               anachron run dethroned-leader
               anachron run monotonic-reads --seed 42

@@ -55,8 +55,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
             return unmatched(unmatched.getUnmatched().get(0), command.getCommandSpec());
         }
         if (!command.getSubcommands().isEmpty()) {
-            return "missing command; expected "
-                    + Nearest.oneOf(List.copyOf(command.getSubcommands().keySet()));
+            return "missing command" + System.lineSeparator() + Anachron.EXAMPLES.stripTrailing();
         }
         return String.valueOf(e.getMessage());
     }

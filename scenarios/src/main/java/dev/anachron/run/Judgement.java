@@ -99,14 +99,13 @@ public final class Judgement {
                         dossier));
     }
 
-    /** Judges a run for statistics. A promise that follows from another is checked only if the scenario names it. */
+    /** Judges a run for statistics, which need no reasons for the promises that follow from others. */
     public static Judged inShort(Simulated run) {
-        List<String> asked = Stream.concat(
-                        Stream.of(run.variant().setup().measuring().about()),
-                        run.variant().expectations().stream().map(Expectation::subject))
-                .toList();
-        return WHOLE.judge(
-                run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked));
+        return WHOLE.judge(run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked(run)));
+    }
+
+    private static List<String> asked(Simulated run) {
+        return Stream.concat(Stream.of(run.variant().setup().measuring().about()), run.variant().expectations().stream().map(Expectation::subject)).toList();
     }
 
     /** The verdict of one checker in the catalogue. Checkers on which it depends run, too. */
@@ -186,7 +185,7 @@ public final class Judgement {
     }
 
     public Judged judge(Simulated simulated) {
-        return judge(simulated, CheckerRunner::judge);
+        return judge(simulated, (checkers, dossier) -> CheckerRunner.withReasons(checkers, dossier, asked(simulated)));
     }
 
     private Judged judge(

@@ -13,7 +13,7 @@ public final class Nearest {
     private static final int LONGEST = 60;
 
     /** A list of up to this many names is shown whole, since cutting it would save little. */
-    private static final int WHOLE = 14;
+    private static final int WHOLE = 15;
 
     private static final int SHOWN = 10;
 

@@ -119,7 +119,7 @@ class CoordinationCasesTest {
         too-large-sum        | at 0.004 s, but only 19 can have been added
         """)
     void aProofCitesTheOperationThatMatters(String name, String said) {
-        assertThat(Ran.of("check", CASES.resolve(name + ".edn").toString()).out())
+        assertThat(Ran.of("check", CASES.resolve(name + ".edn").toString()).unwrapped())
                 .contains(said.split(" & "))
                 .doesNotContain("--initial", "no client had asked");
     }

@@ -79,7 +79,7 @@ class EarnedNumbersTest {
     void aResultSaysThatOnlyReadsSucceeded() throws Exception {
         Ran ran = Ran.of("run", OWN + "only-reads.yaml", "--no-report", "--out", folder.toString());
 
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains(
                         "reads were answered, but no write of app for at least 7.99 s from 2.007 s",
                         "writes had an outage of at least 8");
@@ -109,7 +109,7 @@ class EarnedNumbersTest {
                 "--out",
                 folder.toString());
 
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains("nothing put lost-writes to the test", "none of 1 succeeded");
     }
 
@@ -126,7 +126,7 @@ class EarnedNumbersTest {
         Ran replay = Ran.of("replay", folder.toString());
 
         assertThat(replay.code()).isZero();
-        assertThat(replay.out()).contains("is still violated; stale-reads 0 → 1.");
+        assertThat(replay.unwrapped()).contains("is still violated; stale-reads 0 → 1.");
     }
 
     @Test
@@ -156,7 +156,7 @@ class EarnedNumbersTest {
                 2 :ok :drain []
                 """.replace(' ', '\t'));
 
-        assertThat(Ran.of("check", history.toString()).out())
+        assertThat(Ran.of("check", history.toString()).unwrapped())
                 .contains("1, 2 are missing, but")
                 .doesNotContain("violated");
     }

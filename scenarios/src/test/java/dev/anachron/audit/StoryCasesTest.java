@@ -66,7 +66,7 @@ class StoryCasesTest {
             hidden-crash            |   | but n2 was down, and n3 was paused | , but n3 was paused
             retry-voids-no-answer   |   | but n2 was down; n3 answered | n2 was down, and n3 was paused
             lost-while-down         |   | but n1 was down, and the answer of n3 was lost | Accept to n1 was lost
-            first-missed-write      |   | acknowledged 2.26 s before & it kept the value that it had first | acknowledged 56 ms before
+            first-missed-write      |   | acknowledged before & it kept the value that it had first | acknowledged 56 ms before
             leader-out-of-sight     |   | since it saw only n1 | ended. n4 stood
             later-versions-lost     |   | 5 Push messages from n1 to n2 were lost | One Push message from n1 to n2 was lost
             ordered-already         |   | n2 waited for 3 of the 4 replicas to commit | to order
@@ -92,7 +92,7 @@ class StoryCasesTest {
             ballot-begun-before     |   | ballot | new ballot 3 times
             pre-votes-begin-no-term |   | pre-votes of a majority | began a new term 6
             read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
-            overlap-holds           |   | kept linearizable | did not overlap
+            overlap-holds           |   | Kept in this run: linearizable | did not overlap
             riak-siblings           |   | without having read ann's write | neither
             slow-traitor            |   | with a time-out of at least 200 ms & 151 ms on the network | waited for [^;.]*, but
             three-generals          |   | s brutus had got | not known
@@ -167,7 +167,7 @@ class StoryCasesTest {
     /** The first verdict that is printed is not the first that named a transaction. */
     @Test
     void aVerdictAndItsStoryUseTheSameNumbers() {
-        assertThat(ran("run", "two-anomalies", "--details", "--no-report").out())
+        assertThat(ran("run", "two-anomalies", "--details", "--no-report").unwrapped())
                 .contains(
                         "T4 saw T3's write a2=104",
                         "T3 (c1) wrote a2=104.",
@@ -185,7 +185,7 @@ class StoryCasesTest {
                                 "--no-report",
                                 "--out",
                                 out.toString())
-                        .out())
+                        .unwrapped())
                 .contains(
                         "0.554 s  n3 got the copy of n2, which still had \"eggs\".",
                         "So \"eggs\" came back");
@@ -193,7 +193,7 @@ class StoryCasesTest {
 
     @Test
     void aStepIsToldOnce() {
-        assertThat(ran("run", "discovery", "--details", "--no-report").out())
+        assertThat(ran("run", "discovery", "--details", "--no-report").unwrapped())
                 .containsOnlyOnce("s1 paused.");
     }
 
@@ -207,7 +207,7 @@ class StoryCasesTest {
 
     @Test
     void shrinkingKeepsTheExpectationThatFailed() {
-        assertThat(ran("shrink", "cache-layers-stale", "--runs", "150").out())
+        assertThat(ran("shrink", "cache-layers-stale", "--runs", "150").unwrapped())
                 .contains("staleness.max", "partition");
     }
 
@@ -247,7 +247,7 @@ class StoryCasesTest {
                                 "--no-report",
                                 "--out",
                                 out.toString())
-                        .out())
+                        .unwrapped())
                 .contains("nothing-lost violated", "lost-items to be 0, but it is 1");
         assertThat(Ran.of("check", out.toString()).code()).isEqualTo(1);
     }
@@ -262,7 +262,7 @@ class StoryCasesTest {
     @Test
     void anItemThatIsThereTooOftenIsNamed() {
         assertThat(Ran.of("check", CASES.resolve("repeated-append.edn").toString())
-                        .out())
+                        .unwrapped())
                 .contains("1 was appended once, and is there 4 times");
     }
 

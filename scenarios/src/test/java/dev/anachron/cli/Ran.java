@@ -13,6 +13,11 @@ public record Ran(int code, String out, String err) {
         return new Ran(code, out.toString(), err.toString());
     }
 
+    /** The output in one line, so that a phrase is found wherever the terminal broke it. */
+    public String unwrapped() {
+        return out.replaceAll("\\R *", " ");
+    }
+
     /** Throws an exception if the program would refuse these arguments; runs nothing. */
     public static void parse(String... args) {
         Main.commandLine().parseArgs(args);

@@ -1,5 +1,17 @@
 package dev.anachron.run;
 
+import dev.anachron.generated.ScenarioGenerator;
+
+import java.util.stream.LongStream;
+
+import dev.anachron.load.InvalidScenarioException;
+
+import org.junit.jupiter.params.provider.MethodSource;
+
+import dev.anachron.scenario.Scenario;
+
+import org.junit.jupiter.api.Assumptions;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Run;
@@ -47,6 +59,24 @@ class BriefJudgementTest {
         }
     }
 
+    static LongStream numbers() {
+        return LongStream.rangeClosed(1, 250);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("numbers")
+    void saysTheSameOfAGeneratedScenario(long number) {
+        try {
+            Scenario scenario = ScenarioGenerator.numbered(number).load().scenario();
+            Variant variant = scenario.variants().get(0);
+            Simulated run = new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()));
+            assertThat(told(Judgement.inShort(run))).containsExactlyInAnyOrderEntriesOf(told(Judgement.check(List.of(run)).get(0)));
+        } catch (InvalidScenarioException refused) {
+            Assumptions.abort("the generator also writes invalid scenarios");
+        }
+    }
+
     /** Otherwise each run of a sweep costs twice as much. */
     @Test
     void usualMeasuresNeedNoWholeTrace() throws Exception {
@@ -66,7 +96,7 @@ class BriefJudgementTest {
         SortedMap<String, String> told = new TreeMap<>();
         judged.findings()
                 .forEach(finding ->
-                        told.put(finding.checker(), finding.verdict().status().text()));
+                        told.put(finding.checker(), finding.verdict().status().text() + (finding.verdict().tested() ? "" : ", untested")));
         judged.measures()
                 .forEach(number -> told.put(number.measure(), Double.toString(number.value())));
         for (Met met : judged.expectations()) {

@@ -47,7 +47,7 @@ class ShortOutputTest {
             fault-unnamed             | n3 was cut off, and lacked the write.                       | The oldest answer
             cause-of-another-read     | by up to 2.1 s. Cause of the oldest: the partition          | every 100 ms
             symptom-as-cause          | The decisive fault was the partition                        | again and again
-            not-read-only             | 54.4 %                                                      | read-only
+            not-read-only             | 54.4 %                                                      | but no write
             advice-against-the-remedy | a client missed its own write                               | 'routing: roaming'
             count-and-cause           | Cause of the oldest: n3 was cut off                         | success rate
             restart-outlier           | The decisive fault was the crash at 200.000 s               | got messages late

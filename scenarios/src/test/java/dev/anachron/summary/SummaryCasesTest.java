@@ -20,15 +20,15 @@ class SummaryCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        sleeping-leader        | bob read price n1 answered 10. Stale by .* untested: linearizable .* still believed
-        own-write              | base broke linearizable, read-your-writes.* session broke .* kept .*read-your-writes
-        score-backwards        | broke linearizable, monotonic-reads
-        raft-safe              | kept linearizable
-        rw-choices             | r1w1 broke linearizable.* did not overlap
+        sleeping-leader        | bob read price n1 answered 10. Stale by .* untested .* lease 50 % 2.0 s 0 linearizable .* still believed
+        own-write              | base linearizable, read-your-writes .* session linearizable read-your-writes
+        score-backwards        | Broke linearizable, monotonic-reads
+        raft-safe              | Kept in this run: linearizable
+        rw-choices             | broke kept in this run r1w1 linearizable sequential .* did not overlap
         minority-write         | ann write x=. No answer
         converge               | 5.. s .* 1.. s
-        failover-loss          | broke durability.* acknowledged writes were lost
-        lock-pause             | Granted with token 2 .* broke mutual-exclusion
+        failover-loss          | broke .* base durability.* acknowledged writes were lost
+        lock-pause             | Granted with token 2 .* Broke mutual-exclusion
         two-offices            | ann read .* answered
         slow-follower          | 8.66 ms .* 58.7 ms
         gc-tail                | median p99 .* writes \\d+ of \\d+ 8.66 ms 8[\\d.]+ ms
@@ -51,7 +51,7 @@ class SummaryCasesTest {
         primary-crash          | % 4\\d\\d ms
         zab-leader             | The longest outage was 3\\d\\d ms. The leader n3 was paused
         copies-never-agree     | untested: convergence .* add 'final-reads'. Nothing tested convergence
-        alphabetical-violation | broke durability
+        alphabetical-violation | Broke durability
         deaf-follower          | elections 50[\\d.]* % .* 3\\d kept
         deaf-remedies          | base 70.. % .* pre-vote 100 % .* check-quorum 96.. %
         consul-labels          | In ‘both’, .* had been paused and was cut off
@@ -67,7 +67,7 @@ class SummaryCasesTest {
                 .containsPattern(pattern)
                 .doesNotContain("Nothing was expected", "clients skipped", "replica-timeout");
         assertThat(ran.out().lines().skip(2).filter(line -> !line.contains(out.toString())))
-                .allMatch(line -> line.length() <= 100);
+                .allMatch(line -> line.length() <= 80);
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ class SummaryCasesTest {
                 .contains(promise + " violated", "needed    partition");
         assertThat(Ran.of("run", file(name), "--blame", "--no-report", "--out", out + "/run")
                         .out())
-                .contains("broke " + promise, "to blame     " + promise);
+                .contains("Broke " + promise, "to blame     " + promise);
         assertThat(Ran.of("shrink", file(name), "--runs", "60", "--out", out + "/shrunk")
                         .out())
                 .contains("partition");
@@ -90,8 +90,7 @@ class SummaryCasesTest {
                 .contains("outage was at least 2.0 s", ">at least 2.0 s<")
                 .doesNotContain("Infinity s");
         assertThat(Ran.of("compare", "--twin", file("endless-outage"), "--set", "duration=6s")
-                        .out())
-                .contains("at least 1.98 s");
+                        .unwrapped()).contains("at least 2.0 s");
     }
 
     @ParameterizedTest

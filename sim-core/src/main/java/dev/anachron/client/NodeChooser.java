@@ -27,6 +27,9 @@ final class NodeChooser {
     /** Its {@linkplain Turns turn} among equally near nodes; negative until it is taken. */
     private transient int turn = -1;
 
+    /** Whether any node has served this client yet. */
+    private transient boolean connected;
+
     /** What the connections of an open client know of leaders; null for other clients. */
     private final @Nullable Sessions shared;
 
@@ -168,9 +171,7 @@ final class NodeChooser {
             return !settings.policy().equals(ReadPolicies.STICKY);
         }
         return context.service(current.request.command().key()).writesAnywhere()
-                || (current.answers == null
-                        && !current.retried
-                        && current.session.leader() == null);
+                || (current.answers == null && !current.retried && !connected && current.session.leader() == null);
     }
 
     /** A refused request never ran, so even a write may go to the next node at once. A driver with a list tries it again for each request. */
@@ -198,6 +199,7 @@ final class NodeChooser {
     }
 
     void onServed(Waiting current, NodeId from, Response.Done done) {
+ connected = true;
         if (isForLeader(current)) {
             current.session.silentSinceNanos = SimTime.NEVER;
         } else if (!current.tried.isEmpty()

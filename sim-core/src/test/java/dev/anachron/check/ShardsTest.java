@@ -135,7 +135,7 @@ class ShardsTest {
                         c1 asked for y.
                         n4 had not executed any entry yet.
                         n4 answered that y had no value, from its own state.
-                        So c1 got a stale read: write y=7 had been acknowledged 10 ms before the read began.
+                        So c1 got a stale read: write y=7 had been acknowledged before the read began.
                         """);
     }
 

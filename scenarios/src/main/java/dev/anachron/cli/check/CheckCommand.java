@@ -1,5 +1,7 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.cli.result.ResultSearch;
+
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.terminal.Browser;
@@ -147,7 +149,8 @@ public final class CheckCommand extends Subcommand {
             throw usage("--budget " + budget + "; expected 1 or more");
         }
         Terminal terminal = terminal();
-        Path file = file();
+        ResultSearch.refuseScenario(history, "check");
+ Path file = file();
         HistoryFile.As as = as();
         if (open && out == null) {
             out = Path.of("out", "check", name());

@@ -1,5 +1,7 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.cli.terminal.Layout;
+
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 import static dev.anachron.cli.terminal.Layout.padded;
 
@@ -43,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the verdicts on a history. */
 final class VerdictText {
+ private static final int EVIDENCE_AT_MOST = 10;
+
     private static final int LISTED = 9;
 
     private final Terminal terminal;
@@ -91,7 +95,8 @@ final class VerdictText {
      */
     void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
         line(conclusion(deciding));
-        line(terminal.bold(ControlCharacters.escaped(file)) + ": " + contents);
+        terminal.out().println(terminal.bold(ControlCharacters.escaped(file)) + ":");
+ line("  " + contents);
         notes.forEach(note -> line(ControlCharacters.escaped(note)));
         if (remark != null) {
             line(remark);
@@ -188,8 +193,7 @@ final class VerdictText {
         if (verdicts.stream().anyMatch(VerdictText::untested)) {
             line("");
             line(
-                    "untested: kept, but no other answer that was possible would have broken it: no read came");
-            line("after a write, for example. --json says of each model what was missing.");
+                    "untested: kept, but no other answer that was possible would have broken it: no read came" + " after a write, for example. --json says of each model what was missing.");
         }
         if (verdicts.stream().anyMatch(ReadsOfRegisters::notJudged)) {
             line("");
@@ -274,9 +278,9 @@ final class VerdictText {
         line("");
         line(alike.stream().map(Finding::checker).collect(Collectors.joining(", ")) + " "
                 + word(verdict) + ": " + ControlCharacters.escaped(verdict.reason()));
-        verdict.evidence()
-                .forEach(piece -> line(
-                        "  " + padded(place(piece), 12) + ControlCharacters.escaped(piece.text())));
+        List<Evidence> all = verdict.evidence();
+        all.stream().limit(EVIDENCE_AT_MOST).forEach(piece -> Layout.wrapping(terminal).line("  " + padded(place(piece), 12), ControlCharacters.escaped(piece.text())));
+        if (all.size() > EVIDENCE_AT_MOST) { line("  and " + (all.size() - EVIDENCE_AT_MOST) + " more; --json has all."); }
     }
 
     /**
@@ -292,6 +296,6 @@ final class VerdictText {
     }
 
     private void line(String text) {
-        terminal.out().println(text);
+        Layout.wrapping(terminal).indented(text);
     }
 }

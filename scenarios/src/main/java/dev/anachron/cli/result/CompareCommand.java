@@ -1,5 +1,23 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.terminal.FittedTable;
+
+import java.util.TreeMap;
+
+import java.util.SortedMap;
+
+import java.util.Map;
+
+import dev.anachron.run.Judgement;
+
+import java.io.IOException;
+
+import java.util.LinkedHashMap;
+
+import java.util.stream.Stream;
+
+import dev.anachron.run.replay.ComparedNumbers;
+
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.StoredResult;
@@ -21,7 +39,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description = {
-            "Shows the differences between runs: settings, the first different event, and verdicts.",
+            "Shows the differences between runs: settings, the first different event, verdicts, and the table of each.",
             "For one result, each variant is compared with the first; for several, each result with"
                     + " the first, variant by variant. --twin runs a scenario with and without a"
                     + " change, and compares these runs."
@@ -63,14 +81,21 @@ public final class CompareCommand extends Subcommand {
         }
         List<StoredResult> stored = new ArrayList<>();
         for (Path result : results) {
-            stored.add(StoredResult.read(result));
+            stored.add(ResultSearch.read(result, "compare"));
         }
         WholeFile file = out == null ? null : WholeFile.at(out);
         SideBySide page = out == null ? null : new SideBySide(stored);
         List<Comparison> comparisons = new ArrayList<>();
         for (Comparison.Pair pair : Comparison.pairs(stored)) {
-            comparisons.add(Comparison.of(pair));
+            if (!comparisons.isEmpty()) { line(""); }
+ comparisons.add(Comparison.of(pair));
             print(comparisons.get(comparisons.size() - 1));
+            if (stored.size() > 1) { printTable(new TreeMap<>(Map.of("A", pair.first(), "B", pair.second()))); }
+        }
+        if (stored.size() == 1) {
+            Map<String, Comparison.Side> variants = new LinkedHashMap<>();
+            comparisons.stream().flatMap(one -> Stream.of(one.first(), one.second())).forEach(side -> variants.put(side.variant().name(), side));
+            printTable(variants);
         }
         if (out != null && file != null && page != null) {
             page.write(file, comparisons);
@@ -87,9 +112,18 @@ public final class CompareCommand extends Subcommand {
         text.side("B", second.name(), run(comparison.second().result()));
         text.settings(comparison.settings());
         text.traces(comparison.parting(), first.traceHash(), second.traceHash());
-        text.verdicts(first.beside(second), second.beside(first));
-        text.numbers(first.numbers(), second.numbers());
-        text.line("");
+        text.differences("verdicts", words(first.beside(second)), words(second.beside(first)));
+        text.differences("numbers", first.numbers(), second.numbers());
+    }
+
+    private static Map<String, String> words(SortedMap<String, String> verdicts) {
+        verdicts.replaceAll((promise, verdict) -> Judgement.word(verdict));
+        return verdicts;
+    }
+
+    private void printTable(Map<String, Comparison.Side> sides) throws IOException {
+        ComparedNumbers.ofStored(sides).ifPresentOrElse(table -> FittedTable.print(table, terminal()),
+                () -> say("These runs cannot be repeated here for a table; result.json has their numbers."));
     }
 
     private static String run(StoredResult result) {

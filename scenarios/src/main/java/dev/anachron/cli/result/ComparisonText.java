@@ -1,5 +1,9 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.terminal.Layout;
+
+import java.util.LinkedHashMap;
+
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.Judgement;
@@ -25,7 +29,7 @@ final class ComparisonText {
     }
 
     void side(String letter, String variant, String rest) {
-        line(terminal.bold(letter + " " + variant) + " · " + rest);
+        terminal.out().println(terminal.bold(letter + " " + variant) + " · " + rest);
     }
 
     void settings(List<String> settings) {
@@ -45,9 +49,9 @@ final class ComparisonText {
                     + terminal.bold(
                             "first differ at " + TraceLine.instant(parting.get().atNanos()))
                     + ", after " + parting.get().event() + " identical events");
-            new Partings(terminal, "A", "B").print(parting.get());
+            new Partings(terminal, "A", "B").printFirst(parting.get());
         } else if (first.equals(second)) {
-            line("  traces: the same " + first);
+            line("  traces: the same");
         } else {
             line("  traces: the events read the same, but the hashes differ: by how often random"
                     + " numbers were drawn, or by what the lines leave out");
@@ -56,34 +60,7 @@ final class ComparisonText {
         }
     }
 
-    /** Prints verdicts by checker, in the words of {@code result.json}. */
-    void verdicts(SortedMap<String, String> first, SortedMap<String, String> second) {
-        SortedSet<String> checkers = new TreeSet<>(first.keySet());
-        checkers.addAll(second.keySet());
-        Table table = new Table("verdicts", checkers, 11);
-        for (String checker : checkers) {
-            table.row(
-                    checker,
-                    Judgement.word(first.getOrDefault(checker, NOT_ASKED)),
-                    Judgement.word(second.getOrDefault(checker, NOT_ASKED)));
-        }
-    }
 
-    /** Prints the numbers for which one of the scenarios has expectations, by measure. */
-    void numbers(SortedMap<String, String> first, SortedMap<String, String> second) {
-        SortedSet<String> measures = new TreeSet<>(first.keySet());
-        measures.addAll(second.keySet());
-        if (measures.isEmpty()) {
-            return;
-        }
-        Table table = new Table("numbers", measures, 16);
-        for (String measure : measures) {
-            table.row(
-                    measure,
-                    first.getOrDefault(measure, NOT_ASKED),
-                    second.getOrDefault(measure, NOT_ASKED));
-        }
-    }
 
     /** Prints only the rows whose values differ. */
     void differences(String title, Map<String, String> first, Map<String, String> second) {
@@ -91,47 +68,18 @@ final class ComparisonText {
                 .distinct()
                 .filter(name -> !Objects.equals(first.get(name), second.get(name)))
                 .toList();
-        if (names.isEmpty()) {
+        if (names.isEmpty() && !first.isEmpty()) {
             line("  " + title + ": the same");
-            return;
         }
-        Table table = new Table(title, names, 20);
-        names.forEach(name -> table.row(
-                name, first.getOrDefault(name, NOT_ASKED), second.getOrDefault(name, NOT_ASKED)));
+        Map<String, String> byChange = new LinkedHashMap<>();
+        names.forEach(name -> byChange.merge(first.getOrDefault(name, NOT_ASKED) + " → " + terminal.bold(second.getOrDefault(name, NOT_ASKED)),
+                name, (some, next) -> some + ", " + next));
+        if (!names.isEmpty()) { line("  " + title + ": A → B"); }
+        byChange.forEach((change, same) -> line("    " + same + ": " + change));
     }
 
-    /** Rows with a name and the values of A and B. Different values are marked. */
-    private final class Table {
-        private final int width;
-        private final int column;
-
-        /**
-         * Prints the heading.
-         *
-         * @param column the greatest width of values of A
-         */
-        Table(String title, Iterable<String> names, int column) {
-            int widest = title.length() - 1;
-            for (String name : names) {
-                widest = Math.max(widest, name.length());
-            }
-            this.width = widest;
-            this.column = column;
-            line("  " + title + ":" + " ".repeat(width + 3 - title.length()) + padded("A") + "B");
-        }
-
-        void row(String name, String first, String second) {
-            String row = name + " ".repeat(width - name.length()) + "  " + padded(first);
-            boolean same = first.equals(second);
-            line("    " + row + (same ? second : terminal.bold(second) + "  ≠"));
-        }
-
-        private String padded(String word) {
-            return word + " ".repeat(Math.max(1, column - word.length()));
-        }
-    }
 
     void line(String text) {
-        terminal.out().println(text);
+        Layout.wrapping(terminal).indented(text);
     }
 }

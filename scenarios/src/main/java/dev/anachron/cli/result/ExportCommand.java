@@ -36,7 +36,7 @@ public final class ExportCommand extends Subcommand {
 
     @Option(
             names = "--format",
-            required = true,
+            defaultValue = "",
             paramLabel = "FORMAT",
             description = "csv (spreadsheets), jepsen (Jepsen, Knossos), perfetto (Perfetto,"
                     + " chrome://tracing), plume (Plume, AWDIT), porcupine (its viewer), shiviz"
@@ -62,7 +62,7 @@ public final class ExportCommand extends Subcommand {
     public Integer call() throws Exception {
         Terminal terminal = terminal();
         Export export = export();
-        StoredResult stored = StoredResult.read(result);
+        StoredResult stored = ResultSearch.read(result, "export");
         WholeFile file = out == null ? null : WholeFile.at(out);
         try (TraceStores stores = new TraceStores(stored.folder(), TraceStores.IN_MEMORY)) {
             StoredResult.Variant wanted = stored.variant(variant);
@@ -93,7 +93,7 @@ public final class ExportCommand extends Subcommand {
                 .filter(one -> one.name().equals(format))
                 .findFirst()
                 .orElseThrow(() -> usage(
-                        "unknown format '" + format + "'" + Nearest.expectation(format, names)));
+                        format.isEmpty() ? "missing --format; expected " + Nearest.oneOf(names) : "unknown format '" + format + "'" + Nearest.expectation(format, names)));
     }
 
     private static void print(Content content, PrintWriter to) throws CannotWriteException {

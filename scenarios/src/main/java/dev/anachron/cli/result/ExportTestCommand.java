@@ -29,7 +29,7 @@ public final class ExportTestCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        StoredResult stored = StoredResult.read(result);
+        StoredResult stored = ResultSearch.read(result, "export-test");
         Path folder = out == null
                 ? Path.of("tests", stored.scenario(), OutputFolder.nameOf(stored))
                 : out;

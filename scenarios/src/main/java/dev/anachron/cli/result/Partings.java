@@ -31,6 +31,16 @@ final class Partings {
         lines(Layout.padded(second, width), parting.second());
     }
 
+    /** Prints only the first event of each side. */
+    void printFirst(TraceDivergence parting) {
+        firstLine(first, parting.first());
+        firstLine(second, parting.second());
+    }
+
+    private void firstLine(String who, List<TraceLine> lines) {
+        Layout.wrapping(terminal).line("    " + terminal.bold(who) + "  ", lines.isEmpty() ? "(the trace ends here)" : lines.get(0).toString().strip());
+    }
+
     private void lines(String who, List<TraceLine> lines) {
         lines.forEach(line -> line(terminal.bold(who), line.toString()));
         if (lines.size() < TraceDivergence.AHEAD) {

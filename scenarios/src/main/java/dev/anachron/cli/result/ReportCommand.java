@@ -58,7 +58,7 @@ public final class ReportCommand extends Subcommand {
         }
         List<StoredResult> stored = new ArrayList<>();
         for (Path result : results) {
-            stored.add(StoredResult.read(result));
+            stored.add(ResultSearch.read(result, "report"));
         }
         Path page = stored.size() == 1 ? one(stored.get(0)) : several(stored);
         SideBySide.present(page, open, terminal());

@@ -15,11 +15,29 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the result that a path is a part of, or else a command that repeats the run. */
-final class ResultSearch {
+public final class ResultSearch {
     /** The deepest part of a result is variant/charts/picture. */
     private static final int DEPTH = 3;
 
     private ResultSearch() {}
+
+    /** Reads a result for a command. */
+    static StoredResult read(Path given, String command) throws DamagedResultException {
+        refuseScenario(given, command);
+        return StoredResult.read(given);
+    }
+
+    /** Points to the result of a scenario that was named in its place. */
+    public static void refuseScenario(Path given, String command) throws DamagedResultException {
+        if (isName(given)) {
+            throw new DamagedResultException(given + ": " + advice(given, command));
+        }
+    }
+
+    /** Whether it is no file, but the name of a scenario in the catalogue or with results. */
+    private static boolean isName(Path given) {
+        return !Files.exists(given) && (new Library().names().contains(given.toString()) || !resultsIn(Path.of("out").resolve(given)).isEmpty());
+    }
 
     static StoredResult from(Path given) throws DamagedResultException {
         StoredResult stored;
@@ -53,15 +71,15 @@ final class ResultSearch {
             }
             folder = folder.resolve("..").normalize();
         }
-        throw new DamagedResultException(given + ": " + advice(given));
+        throw new DamagedResultException(given + ": " + advice(given, "replay"));
     }
 
-    private static String advice(Path given) {
+    private static String advice(Path given, String command) {
         String name = given.toString();
         boolean catalogued = new Library().names().contains(name);
-        List<Path> results = resultsIn(catalogued ? Path.of("out", name) : given);
+        List<Path> results = resultsIn(catalogued || isName(given) ? Path.of("out", name) : given);
         if (!results.isEmpty()) {
-            return "is no result folder; type for example: anachron replay "
+            return "is no result folder; type for example: anachron " + command + " "
                     + Shell.quoted(results.get(0).toString());
         }
         Path scenario = Files.isDirectory(given) && !catalogued

@@ -1,5 +1,7 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.terminal.FittedTable;
+
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.terminal.Headline;
@@ -77,7 +79,7 @@ final class TwinArguments {
         String run = written.scenario().name() + " · seed " + written.scenario().seed()
                 + " · Anachron " + Version.number();
         text.side("A", twin.first().variant().name(), run);
-        text.side("B", twin.second().variant().name(), run + " · " + String.join(", ", sets));
+        text.side("B", twin.second().variant().name(), run);
         text.settings(twin.settings());
         text.traces(
                 twin.parting(),
@@ -87,10 +89,10 @@ final class TwinArguments {
                 "verdicts",
                 verdicts(twin.first(), twin.second()),
                 verdicts(twin.second(), twin.first()));
-        text.differences("measures", measures(twin, Effect::first), measures(twin, Effect::second));
+        text.differences("numbers", measures(twin, Effect::first), measures(twin, Effect::second));
+ FittedTable.print(twin.table(), terminal);
         text.line("One seed proves no cure, since any change can shift the timing. To try many:");
-        text.line("  "
-                + OutcomeText.sweep(
+        terminal.out().println("  " + OutcomeText.sweep(
                         String.valueOf(scenario), twin.second().variant().name(), sets));
         return twin.same();
     }
@@ -117,7 +119,7 @@ final class TwinArguments {
 
     private static Map<String, String> measures(Twin twin, Function<Effect, Measurement> side) {
         Map<String, String> shown = new LinkedHashMap<>();
-        for (Effect effect : twin.effects()) {
+        for (Effect effect : twin.effects().stream().filter(one -> twin.first().variant().expects(one.measure())).toList()) {
             Measurement result = side.apply(effect);
             shown.put(
                     effect.measure(),

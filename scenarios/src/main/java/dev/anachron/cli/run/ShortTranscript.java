@@ -47,8 +47,8 @@ public final class ShortTranscript {
         FittedTable.print(RunTable.of(report, false), terminal);
         layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows more."));
-        if (report.variants().stream()
-                .flatMap(one -> one.expectations().stream())
+        // A reader who changes a setting is usually trying a remedy.
+ if (report.sets().isEmpty() && report.variants().stream().flatMap(one -> one.expectations().stream())
                 .anyMatch(one -> one.refuted()
                         && one.expectation().demand() instanceof Expectation.Violated)) {
             layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");

@@ -146,9 +146,7 @@ public final class Transcript {
         Share first = odds.points().get(0).violated();
         Field chance = new Field(
                 "chance",
-                odds.promise() + ": of " + first.of()
-                        + " courses that chance could take from the start on, " + first.count()
-                        + " lead to it");
+                odds.promise() + ": it happened in " + first.count() + " of " + Counts.of(first.of(), "repetition"));
         Stream<Field> turns = odds.turns().stream()
                 .map(turn -> new Field(
                         "decided", SimTime.text(turn.before().atNanos()) + " " + turn.text()));

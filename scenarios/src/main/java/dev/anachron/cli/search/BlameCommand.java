@@ -59,26 +59,26 @@ public final class BlameCommand extends Subcommand {
     private void print(Judged judged, Finding broken) {
         Blame blame = Objects.requireNonNull(judged.blame());
         line("");
-        line(terminal().bold(judged.variant().name()) + ": " + PromiseArgument.text(judged, broken)
+        say(terminal().bold(judged.variant().name()) + ": " + PromiseArgument.text(judged, broken)
                 + " " + terminal().bad("violated"));
-        line("  " + BlameText.of(blame));
+        say("  " + BlameText.of(blame));
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {
             int one = suspect;
             boolean always =
                     blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(one));
             String role = !blame.needs(suspect) ? "innocent " : always ? "needed   " : "one of   ";
-            line("    " + role + " " + told(blame.suspects().get(suspect).fault()));
+            say("    " + role + " " + told(blame.suspects().get(suspect).fault()));
         }
         Missed missed = blame.missed();
         if (missed != null) {
-            missed.messages().forEach(message -> line("    missed    " + message.text()));
+            missed.messages().forEach(message -> say("    missed    " + message.text()));
         }
         if (blame.runs() > 0) {
-            line("  Found by " + Counts.of(blame.runs(), "run")
+            say("  Found by " + Counts.of(blame.runs(), "run")
                     + " of the same with fewer faults.");
         }
         if (missed != null && missed.runs() > 0) {
-            line("  Found by " + Counts.of(missed.runs(), "run")
+            say("  Found by " + Counts.of(missed.runs(), "run")
                     + " in which messages came through.");
         }
         if (missed != null && missed.messages().size() == 1) {

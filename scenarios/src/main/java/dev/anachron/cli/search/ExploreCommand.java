@@ -1,5 +1,9 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.scenario.Setup;
+
+import dev.anachron.check.invariant.Guard;
+
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
@@ -144,14 +148,15 @@ public final class ExploreCommand extends Subcommand {
         mayReplace(folder);
         ResultFolder.check(folder, name(loaded));
         if (!json) {
-            arguments.headline(terminal(), true).begins(loaded.scenario());
+            // The question is usually about answers to clients, which this search cannot judge.
+ arguments.headline(terminal(), true).withoutQuestion(loaded.scenario());
         }
         Explored explored = null;
         Explored undecided = null;
         VersionMix doubtful = null;
         for (VersionMix step : mixes(loaded)) {
             if (explored != null && !json) {
-                tell(explored, variant(loaded));
+                tell(explored, loaded);
             }
             mix = step;
             explored = explored(step.yaml());
@@ -179,10 +184,11 @@ public final class ExploreCommand extends Subcommand {
         if (json) {
             line(Json.of(this, loaded, explored, specimen == null ? null : folder));
         } else {
-            tell(explored, variant(loaded));
+            tell(explored, loaded);
             if (found != null) {
-                tell(found, specimen, folder);
-            }
+                tell(found, specimen, folder); } else {
+ say("Answers to clients are not checked.");
+ new SearchLimits(terminal(), arguments).print(explored.tested() ? Guard.PROMISES : List.of(), loaded.scenario(), loaded.scenario().variants().get(0)); }
         }
         return switch (explored.end()) {
             case COMPLETE -> undecided == null ? Exit.OK : Exit.UNDECIDED;
@@ -254,33 +260,34 @@ public final class ExploreCommand extends Subcommand {
 
     // Output
 
-    private void tell(Explored explored, String variant) {
-        line("");
-        line(terminal().bold(variant) + ", everything that can happen with at most "
+    private void tell(Explored explored, Loaded loaded) {
+ line("");
+ say(terminal().bold(variant(loaded)) + ", everything that can happen with at most "
                 + Counts.of(timeouts, "timeout") + " and " + Counts.of(crashes, "crash", "crashes")
                 + (after == 0 ? "" : " after " + SimTime.span(after))
                 + (mix == null ? "" : " " + mix.text()) + ":");
         String met = Counts.of(explored.states(), "state") + ", up to "
                 + Counts.of(explored.depth(), "step") + " from the first";
-        line(
-                switch (explored.end()) {
+        say(switch (explored.end()) {
                     case COMPLETE ->
                         explored.tested()
                                 ? terminal().good("explored to the end")
-                                        + ": no promise is violated in " + met
+                                        + ": no rule about nodes is broken in " + met
                                 : "explored to the end: " + met;
                     case BROKEN ->
                         Objects.requireNonNull(explored.counterexample()).promise() + " is "
                                 + terminal().bad("violated") + "; found after " + met;
                     case DEPTH ->
-                        terminal().doubtful("not explored to the end") + ": no promise is violated"
+                        terminal().doubtful("not explored to the end") + ": no rule about nodes is broken"
                                 + " in " + met + ", and --depth allows no more steps";
                     case STATES ->
-                        terminal().doubtful("not explored to the end") + ": no promise is violated"
+                        terminal().doubtful("not explored to the end") + ": no rule about nodes is broken"
                                 + " in " + met + ", and --states allows no more states";
                 });
-        if (!explored.tested()) {
-            line(terminal().doubtful("untested")
+        Setup.Cluster cluster = loaded.scenario().variants().get(0).setup().cluster();
+ if (!explored.tested() && cluster.service(cluster.shards().all().get(0)).leaderless()) {
+ say(terminal().doubtful("untested") + ": the rules concern leaders and decisions, and this store had neither.");
+ } else if (!explored.tested()) { say(terminal().doubtful("untested")
                     + ": no promise could break, since nothing was proposed and no node came to lead."
                     + (after == 0
                             ? " Begin when clients have asked for something, for example with --after"
@@ -298,7 +305,7 @@ public final class ExploreCommand extends Subcommand {
             line("In a run, where clocks go on, the same steps do not break it.");
             return;
         }
-        line(specimen.finding(found.promise()).verdict().reason());
+        say(specimen.finding(found.promise()).verdict().reason());
         terminal().result(folder, !noReport);
     }
 

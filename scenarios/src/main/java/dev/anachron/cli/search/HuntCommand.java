@@ -68,6 +68,9 @@ public final class HuntCommand extends Subcommand {
     @Nullable
     Integer jobs;
 
+ @Option(names = "--details", description = "Also print what it varies, how often each fault struck and each promise was tested, and what no run reached.")
+ boolean details;
+
     @Override
     public Integer call() throws Exception {
         OwnProtocols.checkAssertions();
@@ -121,7 +124,7 @@ public final class HuntCommand extends Subcommand {
     private SearchOutcome hunt(Hunt hunt, Scenario scenario, Scenario.Variant variant, Path root)
             throws Exception {
         Hunt.Budget budget = hunting.budget(scenario.variants().size());
-        HuntText text = new HuntText(terminal());
+        HuntText text = new HuntText(terminal(), details);
         text.begin(scenario, variant, hunt);
         try (HuntProgress progress =
                 new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
@@ -133,7 +136,7 @@ public final class HuntCommand extends Subcommand {
             progress.found(all);
             if (all.isEmpty() || hunting.all) {
                 text.statistics(result.statistics(), result.failedRuns().size());
-                if (result.statistics().runs() > 0) {
+                if (details && result.statistics().runs() > 0) {
                     text.unreached(hunt.unreached(result.statistics()));
                 }
             }
@@ -174,7 +177,11 @@ public final class HuntCommand extends Subcommand {
             if ((number == 0 || hunting.all) && isResult(unused)) {
                 text.earlier(unused);
             }
-            return result.outcome();
+            if (all.isEmpty()) {
+ new SearchLimits(terminal(), arguments).print(result.statistics().tested().keySet(), scenario, variant).stream().findFirst()
+ .ifPresent(promise -> say("To hunt for that, add --promise " + promise + "."));
+ }
+ return result.outcome();
         }
     }
 

@@ -27,13 +27,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** What a hunt prints. */
-record HuntText(Terminal terminal) {
+record HuntText(Terminal terminal, boolean details) {
 
     private static final int LABELS = 12;
     private static final int FEW_RUNS = 1_000;
 
     void begin(Scenario scenario, Scenario.Variant variant, Hunt hunt) {
-        List<String> unpromised = hunt.unpromised();
+        
         Setup setup = variant.setup();
         line("");
         line("Hunting in " + scenario.name()
@@ -43,8 +43,18 @@ record HuntText(Terminal terminal) {
                 || !setup.script().isEmpty()
                 || !variant.drawn().isNothing()) {
             line(
-                    "It draws its own faults and load, and leaves out the scenario's faults and script.");
+                    "It draws its own faults and load, in place of those of the scenario."); }
+        if (details) { printScope(hunt); }
+        if (!hunt.unusableValues().isEmpty()) {
+            line("It leaves out these free values, which are invalid here or weaken a promise: " + ControlCharacters.escaped(String.join(", ", hunt.unusableValues())) + ".");
         }
+        if (!hunt.unstated().isEmpty()) {
+            line("The protocol does not promise these here, but 'expect' or --promise names them: " + String.join(", ", hunt.unstated()) + ".");
+        }
+        terminal.out().flush();
+    }
+
+    private void printScope(Hunt hunt) {
         if (!hunt.operations().isEmpty()) {
             line("Clients also try "
                     + Enumerations.all(
@@ -53,23 +63,8 @@ record HuntText(Terminal terminal) {
         }
         if (!hunt.thresholds().isEmpty()) {
             line("It also changes " + Enumerations.all(hunt.thresholds())
-                    + "; --keep thresholds prevents that.");
-        }
-        if (!hunt.unusableValues().isEmpty()) {
-            line("It leaves out these free values, which are invalid here or weaken a promise: "
-                    + ControlCharacters.escaped(String.join(", ", hunt.unusableValues())) + ".");
-        }
-        if (!unpromised.isEmpty()) {
-            line("Not promised with these settings and levels, so judged only with --promise: "
-                    + String.join(", ", unpromised) + ".");
-        }
-        if (!hunt.unstated().isEmpty()) {
-            line(
-                    "Judged on request, although the protocol does not promise it with these settings and levels: "
-                            + String.join(", ", hunt.unstated()) + ".");
-        }
-        terminal.out().flush();
-    }
+                    + "; --keep thresholds prevents that."); }
+ if (!hunt.unpromised().isEmpty()) { line("Not promised with these settings and levels, so judged only with --promise: " + String.join(", ", hunt.unpromised()) + "."); } }
 
     void earlier(Path folder) {
         terminal.out().println(folder + " is from an earlier hunt.");
@@ -81,7 +76,8 @@ record HuntText(Terminal terminal) {
                 + (findings == 0 && statistics.runs() < FEW_RUNS
                         ? " That says little: many mistakes take thousands."
                         : ""));
-        if (statistics.runs() == 0) {
+        if (statistics.undecided() > 0) { field("undecided", Digits.grouped(statistics.undecided()) + " runs were too long, too hard for a checker, or ended by an exception"); }
+ if (statistics.runs() == 0 || !details) {
             return;
         }
         field(
@@ -104,12 +100,7 @@ record HuntText(Terminal terminal) {
                 statistics.tested().isEmpty()
                         ? "nothing"
                         : "in so many runs: " + counts(statistics.tested()));
-        if (statistics.undecided() > 0) {
-            field(
-                    "undecided",
-                    Digits.grouped(statistics.undecided())
-                            + " runs were too long, too hard for a checker, or ended by an exception");
-        }
+        
     }
 
     void unreached(Unreached gaps) {
@@ -188,10 +179,10 @@ record HuntText(Terminal terminal) {
     }
 
     private void field(String label, String text) {
-        new Layout(terminal.out(), 100).line(Layout.padded("  " + label, LABELS), text);
+        Layout.wrapping(terminal).line(Layout.padded("  " + label, LABELS), text);
     }
 
     private void line(String text) {
-        terminal.out().println(text);
+        Layout.wrapping(terminal).line(text);
     }
 }

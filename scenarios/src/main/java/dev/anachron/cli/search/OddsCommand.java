@@ -1,5 +1,7 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.PromiseArgument;
@@ -98,8 +100,7 @@ public final class OddsCommand extends Subcommand {
         line(terminal().bold(judged.variant().name()) + ": " + odds.promise() + " "
                 + terminal().bad("violated"));
         Share first = odds.points().get(0).violated();
-        line("  From the start of the run on, " + first.count() + " of " + first.of()
-                + " courses of chance lead to it: " + percent(first.value()) + " ("
+        say("  It happened in " + (first.count() == first.of() ? "all " : first.count() + " of ") + Counts.of(first.of(), "repetition") + " with other random choices: " + percent(first.value()) + " ("
                 + percent(first.low()) + " to " + percent(first.high()) + ").");
         odds.turns().forEach(this::print);
     }
@@ -107,12 +108,12 @@ public final class OddsCommand extends Subcommand {
     private void print(Turn turn) {
         String from = SimTime.text(turn.before().atNanos());
         if (!turn.exact()) {
-            line("  " + from + " to " + SimTime.text(turn.after().atNanos()) + "  " + turn.step());
+            say("  " + from + " to " + SimTime.text(turn.after().atNanos()) + "  " + turn.step());
             return;
         }
-        line("  " + from + "  " + turn.step());
+        say("  " + from + "  " + turn.step());
         List<String> events = turn.before().events();
-        events.stream().limit(LINES_AT_MOST).forEach(event -> line("      " + event));
+        events.stream().limit(LINES_AT_MOST).forEach(event -> say("      " + event));
         if (events.size() > LINES_AT_MOST) {
             line("      and " + (events.size() - LINES_AT_MOST) + " more at this instant");
         }

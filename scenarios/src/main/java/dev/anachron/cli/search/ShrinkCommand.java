@@ -1,5 +1,9 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Enumerations;
+
+import dev.anachron.trace.FaultType;
+
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.OutputFolder;
@@ -88,7 +92,7 @@ public final class ShrinkCommand extends Subcommand {
             Broken broken = broken(loaded, stores);
             Shrunk shrunk = shrunk(loaded, broken, folder);
             line("");
-            line(broken.judged().variant().name() + ": " + broken.finding().checker()
+            say(broken.judged().variant().name() + ": " + broken.finding().checker()
                     + " is violated with " + size(broken.judged()) + ".");
             return write(broken, shrunk, stores, folder);
         }
@@ -123,16 +127,33 @@ public final class ShrinkCommand extends Subcommand {
                 Specimen.told(Draft.of(shrunk.yaml()), broken.finding().checker(), stores);
         Judged judged = smallest.judged();
         smallest.write(folder, Rendering.USUAL, Shell.found(folder));
-        line("It still is with " + size(judged) + ":");
+        say("It still is with " + size(judged) + ":");
         line("");
         smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
         line("");
-        line("Tried " + shrunk.runs() + " scenarios"
+        replacements(broken.judged(), judged).forEach(this::say);
+ say("Tried " + shrunk.runs() + " scenarios"
                 + (shrunk.complete()
                         ? ": nothing more can go."
                         : "; more of them (--runs, --patience) may find a smaller one."));
         terminal().result(folder, true);
         return Exit.OK;
+    }
+
+    /** The search mostly removes things, so it says what it has put in their place. */
+    private static List<String> replacements(Judged given, Judged smallest) {
+        List<FaultType> added = new ArrayList<>();
+        smallest.variant().setup().faults().forEach(one -> added.add(one.fault().type()));
+        given.variant().setup().faults().forEach(one -> added.remove(one.fault().type()));
+        List<String> sentences = new ArrayList<>();
+        if (!added.isEmpty()) {
+            sentences.add("New faults replace " + (given.variant().setup().faults().isEmpty() ? "the run's chance timing" : "faults or chance timing of the run")
+                    + ": " + Enumerations.all(added.stream().distinct().map(FaultType::noun).toList()) + ".");
+        }
+        if (smallest.run().seed() != given.run().seed()) {
+            sentences.add("Seed " + smallest.run().seed() + " replaces seed " + given.run().seed() + ".");
+        }
+        return sentences;
     }
 
     /** {@code 3 nodes, 2 clients, 4 operations and 1 fault, within 602ms}. */

@@ -47,6 +47,11 @@ public final class Headline implements Progress {
 
     @Override
     public void begins(Scenario scenario) {
+ withoutQuestion(scenario);
+ if (heading && !scenario.question().isEmpty()) { Layout.wrapping(terminal).line(scenario.question()); terminal.out().flush(); } }
+
+ /** Prints the notices and the data for a repetition. */
+ public void withoutQuestion(Scenario scenario) {
         notices.forEach(terminal.err()::println);
         RunSize.warn(
                 scenario.variants().stream()
@@ -59,9 +64,7 @@ public final class Headline implements Progress {
             if (!sets.isEmpty()) {
                 Layout.wrapping(terminal).line("with " + String.join(", ", sets));
             }
-            if (!scenario.question().isEmpty()) {
-                Layout.wrapping(terminal).line(scenario.question());
-            }
+            
             terminal.out().flush();
         }
     }

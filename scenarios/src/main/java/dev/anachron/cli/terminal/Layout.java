@@ -35,6 +35,12 @@ public record Layout(PrintWriter out, int width) {
         line("", text);
     }
 
+    /** Prints a text whose further lines keep its leading spaces. */
+    public void indented(String text) {
+        String words = text.stripLeading();
+        line(text.substring(0, text.length() - words.length()), words);
+    }
+
     /** Prints a text after a start. Further lines of the text begin below its first word. */
     public void line(String start, String text) {
         int indent = columns(start);

@@ -35,6 +35,11 @@ public abstract class Subcommand implements Callable<Integer> {
         spec.commandLine().getOut().println(text);
     }
 
+    /** Prints sentences, and breaks them to fit the terminal. */
+    public final void say(String text) {
+        Layout.wrapping(terminal()).indented(text);
+    }
+
     /** The error for wrong arguments. */
     public final ParameterException usage(String why) {
         return new ParameterException(spec.commandLine(), why);

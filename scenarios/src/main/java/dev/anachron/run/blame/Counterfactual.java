@@ -1,5 +1,9 @@
 package dev.anachron.run.blame;
 
+import dev.anachron.explain.ShortAnswer;
+
+import dev.anachron.explain.Claim;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
@@ -258,6 +262,23 @@ public record Counterfactual(
 
     public Answer of(Setup setup) {
         return answer(setup, Recording::whole);
+    }
+
+    /** Whether another set-up has the violation, and its story shows the same mechanism as this one. */
+    public boolean isBrokenAsIn(List<Claim> story, Setup setup) {
+        if (limit != null || mechanism(story).isEmpty()) {
+            return of(setup) == Answer.BROKEN;
+        }
+        return ask(setup, List.of(symptom.promise()), Recording::whole, ended ->
+                        answer(ended.verdicts(), ended.run()) == Answer.BROKEN
+                                && mechanism(story).equals(mechanism(Explanation.of(
+                                        Objects.requireNonNull(ended.verdicts().get(symptom.promise())),
+                                        new Dossier(ended.run().history(), ended.run().trace())))))
+                .orElse(false);
+    }
+
+    private static Optional<Class<?>> mechanism(List<Claim> story) {
+        return ShortAnswer.ranked(story).stream().findFirst().map(Claim::getClass);
     }
 
     /** The answer for a run that is equal up to a moment, with new random choices from there on. */

@@ -1,5 +1,11 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.answer.RunTable;
+
+import java.util.TreeMap;
+
+import java.util.Map;
+
 import dev.anachron.check.Measurement;
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
@@ -30,7 +36,7 @@ import java.util.Optional;
  * @param parting the first difference of their traces; empty if the events are equal
  */
 public record Twin(
-        Judged first, Judged second, List<String> settings, Optional<TraceDivergence> parting) {
+        Judged first, Judged second, List<String> settings, Optional<TraceDivergence> parting, RunTable table) {
     /**
      * A measure in both runs.
      *
@@ -48,7 +54,7 @@ public record Twin(
                     first,
                     second,
                     Difference.between(yaml(written, "as written"), yaml(changed, "changed")),
-                    TraceDivergence.of(lines(first), lines(second)));
+                    TraceDivergence.of(lines(first), lines(second)), ComparedNumbers.of(written.scenario(), new TreeMap<>(Map.of("A", new Simulated(first.variant(), first.run()), "B", new Simulated(second.variant(), second.run())))));
         }
     }
 

@@ -1,5 +1,9 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.SimTime;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
@@ -73,7 +77,38 @@ public final class Shrink {
     /** Shrinks the scenario of a variant that broke a promise. */
     public static Shrunk of(
             Loaded loaded, Judged judged, Finding finding, Budget budget, Watcher watcher) {
-        return of(loaded, judged, finding, budget, watcher, setup -> true);
+        Shrunk shrunk = of(loaded, judged, finding, budget, watcher, setup -> true);
+        Draft longer = withAftermath(Draft.of(shrunk.yaml()));
+        boolean usable = judged.findings().contains(finding)
+                && longer.setup().filter(setup -> sameFailure(judged, finding).fails(setup, longer.seed())).isPresent();
+        return usable ? new Shrunk(longer.yaml(), shrunk.runs(), shrunk.complete()) : shrunk;
+    }
+
+    /** A remedy may let the last request wait. So the faults end where the run did, and it goes on until that request can be answered. */
+    private static Draft withAftermath(Draft smallest) {
+        Setup setup = smallest.setup().orElseThrow();
+        if (setup.script().isEmpty() || setup.endsWithReads() || setup.clients().stream().anyMatch(one -> one.workload() != null)) {
+            return smallest;
+        }
+        Draft longer = smallest.with("duration", Quantities.durationText(setup.durationNanos() + SimTime.SECOND));
+        for (int i = 0; i < setup.faults().size(); i++) {
+            Setup.PlannedFault fault = setup.faults().get(i);
+            long leftNanos = setup.durationNanos() - fault.atNanos();
+            Draft ended = longer.withText("faults." + (i + 1) + ".for", Quantities.durationText(leftNanos));
+            // A fault that is over at once takes no length.
+            if (fault.forNanos() > leftNanos && ended.setup().isPresent()) {
+                longer = ended;
+            }
+        }
+        return longer;
+    }
+
+    private static Test sameFailure(Judged judged, Finding finding) {
+        Counterfactual alike = Counterfactual.of(finding, judged).ofTheSameKind(judged);
+        // The result must keep the fault of the story that a report tells.
+        Counterfactual same = judged.selected() == null ? alike : alike.ofTheSameExtent(judged);
+        List<Claim> story = judged.claims(finding);
+        return (setup, seed) -> same.from(seed).isBrokenAsIn(story, setup);
     }
 
     /** Shrinks a failure among the set-ups that are allowed. */
@@ -84,14 +119,12 @@ public final class Shrink {
             Budget budget,
             Watcher watcher,
             Predicate<Setup> allowed) {
-        Counterfactual alike = Counterfactual.of(finding, judged).ofTheSameKind(judged);
-        // The result must keep the fault of the story that a report tells.
-        Counterfactual same = judged.selected() == null ? alike : alike.ofTheSameExtent(judged);
-        return of(
+ Test same = sameFailure(judged, finding);
+ return of(
                 first(loaded, judged.variant(), finding.checker()),
                 judged.variant().setup(),
                 (setup, seed) -> allowed.test(setup)
-                        && same.from(seed).of(setup) == Counterfactual.Answer.BROKEN,
+                        && same.fails(setup, seed),
                 budget,
                 watcher);
     }

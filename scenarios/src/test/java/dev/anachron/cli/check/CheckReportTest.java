@@ -86,7 +86,7 @@ class CheckReportTest {
                 {:process 1 :type :ok :f :txn :value [[:r 8 []] [:append 7 17]]}
                 """);
 
-        assertThat(ran.out()).contains("append of 16 to key 8", "line 4 ", "line 5 ");
+        assertThat(ran.unwrapped()).contains("append of 16 to key 8", "line 4 ", "line 5 ");
         assertThat(page())
                 .contains("write skew", "Line 4: T1", "Answered by n1. Meanwhile: pause n2.");
     }
@@ -103,7 +103,7 @@ class CheckReportTest {
         assertThat(check(LOG, "--json").out()).startsWith("{").doesNotContain("Report:");
 
         Path added = Files.writeString(folder.resolve("out/charts/mine.png"), "mine");
-        assertThat(check(LOG).out()).contains("Report:");
+        assertThat(check(LOG).unwrapped()).contains("Report:");
         assertThat(added).hasContent("mine");
     }
 }

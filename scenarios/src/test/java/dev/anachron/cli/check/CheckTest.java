@@ -69,13 +69,13 @@ class CheckTest {
                 {:process 2, :type :ok, :f :read, :value [:question nil]}
                 """, "--level", "writes-follow-reads");
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out()).contains("line 1 ", "line 3 ", "line 5 ", "line 7 ", "line 9 ");
+        assertThat(ran.unwrapped()).contains("line 1 ", "line 3 ", "line 5 ", "line 7 ", "line 9 ");
     }
 
     @Test
     void nobodysTextCommandsTheTerminal() throws IOException {
         Ran ran = check(STALE.replace(":value 1", ":value \"\\u001b[31mred\\u0007\""));
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains("p0 write x=\"\\u001b[31mred\\u0007\"")
                 .doesNotContain("\u001b", "\u0007");
         Ran bad = check(STALE.replaceFirst(":read", ":re\u0007ad"));
@@ -86,7 +86,7 @@ class CheckTest {
     @Test
     void theBeginningIsNotCounted() throws IOException {
         String counted = "2 operations of 2 processes on 1 object";
-        assertThat(check(STALE, "--initial", "1").out()).contains(counted);
+        assertThat(check(STALE, "--initial", "1").unwrapped()).contains(counted);
         String unwritten = STALE.substring(STALE.indexOf("{:process 1"));
         assertThat(check(unwritten, "--initial", "5").out())
                 .contains(
@@ -101,7 +101,7 @@ class CheckTest {
                 {:process 0 :type :ok :f :write :value 1}
                 """);
         assertThat(ran.code()).isZero();
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .startsWith("Valid: linearizable holds, untested.")
                 .contains("untested: kept", "Strongest that held: none that was tested.");
     }
@@ -112,14 +112,14 @@ class CheckTest {
                 .replace(":ok, :f :read, :value nil", ":ok, :f :read, :value #{}");
         Ran ran = check(set, "--level", "regular");
         assertThat(ran.code()).isEqualTo(Exit.UNDECIDED);
-        assertThat(ran.out()).contains("regular  not judged", "a promise about registers");
-        assertThat(check(set).out())
+        assertThat(ran.unwrapped()).contains("regular  not judged", "a promise about registers");
+        assertThat(check(set).unwrapped())
                 .contains("linearizable violated", "safe                    not judged");
     }
 
     @Test
     void whatFollowsIsSaidToFollow() throws IOException {
-        assertThat(check(STALE).out())
+        assertThat(check(STALE).unwrapped())
                 .contains("regular violated, too, since it implies safe.")
                 .contains("p1 read x → nil at 0.002 s, but p0's write x=1");
     }
@@ -132,7 +132,7 @@ class CheckTest {
                 {:process 1 :type :invoke :f :read :value nil}
                 {:process 1 :type :ok :f :read :value 7}
                 """, "--level", "regular");
-        assertThat(ran.out()).contains("but the write of 7 had failed.");
+        assertThat(ran.unwrapped()).contains("but the write of 7 had failed.");
     }
 
     /** Only a value that no operation of the file can have made may be the initial one. */
@@ -146,13 +146,13 @@ class CheckTest {
                 {:process 1, :type :invoke, :f :read, :value nil}
                 {:process 1, :type :ok, :f :read, :value []}
                 """;
-        assertThat(check(list).out())
+        assertThat(check(list).unwrapped())
                 .contains("append x=1, which failed.")
                 .doesNotContain("--initial");
-        assertThat(check(list.replace(":fail", ":info")).out())
+        assertThat(check(list.replace(":fail", ":info")).unwrapped())
                 .contains("linearizable violated")
                 .doesNotContain("--initial", "which failed");
-        assertThat(check(list.replace("[1]", "[2]").replace("[]", "[2]")).out())
+        assertThat(check(list.replace("[1]", "[2]").replace("[]", "[2]")).unwrapped())
                 .contains("say --initial '[ 2 ]'");
     }
 
@@ -184,8 +184,8 @@ class CheckTest {
         assertThat(ran.out())
                 .startsWith("Invalid: linearizable is violated.")
                 .contains("regular                    not judged")
-                .doesNotContainPattern("Strongest that held: .*(regular|safe)")
-                .contains("p2 cas x=[1 3] → true, which found p0's write x=1");
+                .doesNotContainPattern("Strongest that held: .*(regular|safe)");
+assertThat(ran.unwrapped()).contains("p2 cas x=[1 3] → true, which found p0's write x=1");
     }
 
     @Test
@@ -199,7 +199,7 @@ class CheckTest {
                 {:process 0, :type :ok, :f :release, :value nil}
                 """);
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains("p11 acquire x")
                 .doesNotContain("put-if-absent", "delete x", "deleting");
     }
@@ -216,7 +216,9 @@ class CheckTest {
                 """);
         assertThat(ran.out().replace(folder + "/history", "history.edn")).isEqualTo("""
                 Invalid: linearizable is violated.
-                history.edn: as Jepsen writes it, register, 3 operations of 2 processes on 1 object; 0 of unknown outcome, 0 failed
+                history.edn:
+                as Jepsen writes it, register, 3 operations of 2 processes on 1 object; 0 of
+                unknown outcome, 0 failed
                 It does not say when; its events are a millisecond apart here.
 
                   linearizable                  violated
@@ -233,20 +235,24 @@ class CheckTest {
                   │  └─ safe                    violated
                   └─ convergence                holds, untested
 
-                untested: kept, but no other answer that was possible would have broken it: no read came
-                after a write, for example. --json says of each model what was missing.
+                untested: kept, but no other answer that was possible would have broken it: no
+                read came after a write, for example. --json says of each model what was
+                missing.
 
                 Strongest that held: none that was tested.
 
-                linearizable, safe violated: p1 read x → nil at 0.004 s, but p0's write x=1 had already been acknowledged at 0.001 s.
+                linearizable, safe violated: p1 read x → nil at 0.004 s, but p0's write x=1 had
+                already been acknowledged at 0.001 s.
                   line 1      p0 write x=1, from 0.000 s to 0.001 s
                   line 5      p1 read x → nil, from 0.004 s to 0.005 s
 
-                monotonic-reads violated: p1 read x → nil at 0.004 s, after p1 read x → 1 at 0.003 s.
+                monotonic-reads violated: p1 read x → nil at 0.004 s, after p1 read x → 1 at
+                0.003 s.
                   line 3      p1 read x → 1, from 0.002 s to 0.003 s
                   line 5      p1 read x → nil, from 0.004 s to 0.005 s
 
-                causal, causal-convergence, pram, sequential violated, too, since each implies monotonic-reads.
+                causal, causal-convergence, pram, sequential violated, too, since each implies
+                monotonic-reads.
                 regular violated, too, since it implies safe.
                 """);
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);

@@ -46,13 +46,12 @@ class CheckTransactionsTest {
     void aWriteSkewIsTold() throws IOException {
         Ran ran = check(SKEW);
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out())
-                .contains("transactions on registers, 2 transactions of 2 processes on 2 objects")
+        assertThat(ran.unwrapped()).contains("transactions on registers, 2 transactions of 2 processes on 2 objects")
                 .contains("Strongest that held: strong-snapshot-isolation.")
                 .contains(
                         "repeatable-read violated: write skew (G2-item): T1 missed T2's write x=2,"
                                 + " and T2 missed T1's write y=1; so each has to come before the other.")
-                .contains("  line 4      T2, p1: read y → nil, write x=2");
+                .contains("line 4      T2, p1: read y → nil, write x=2");
     }
 
     /** A result names the clients and their values, which are not in Elle's format. */
@@ -63,7 +62,7 @@ class CheckTransactionsTest {
                 .isEqualTo(Exit.OK);
         Ran ran = Ran.of("check", out, "--level", "serializable");
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out()).contains("T1, alice: read alice → 1", "write skew (G2-item)");
+        assertThat(ran.unwrapped()).contains("T1, alice: read alice → 1", "write skew (G2-item)");
         assertThat(Ran.of("check", out, "--variant", "locks", "--level", "serializable")
                         .code())
                 .isEqualTo(Exit.OK);
@@ -132,7 +131,7 @@ class CheckTransactionsTest {
                 w(7,1,4,4)
                 r(7,1,5,5)
                 """, "--level", "read-atomic");
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains(
                         "read skew (G-single): if write key 1=1 came before write key 1=2, T2 saw T1's write"
                                 + " key 3=1 but missed its write key 1=2; so each has to come before the other. If it came"
@@ -152,16 +151,16 @@ class CheckTransactionsTest {
         assertThat(check(twice).code()).isEqualTo(Exit.OK);
         Ran lists = check(twice.replace(":w", ":append").replace("[:r :x 1]", "[:r :x [1 1]]"));
         assertThat(lists.code()).isEqualTo(Exit.UNDECIDED);
-        assertThat(lists.out())
+        assertThat(lists.unwrapped())
                 .contains(
                         "One transaction does the same more than once, append 1 to x, in line 1:");
     }
 
     @Test
     void aFirstValueIsKnownToRegistersOnly() throws IOException {
-        assertThat(check(SKEW.replace(" nil]", " 10]"), "--initial", "10").out())
+        assertThat(check(SKEW.replace(" nil]", " 10]"), "--initial", "10").unwrapped())
                 .contains("T1, p0: read x → 10, write y=1", "write skew (G2-item)");
-        assertThat(check(SKEW, "--initial", "10").out())
+        assertThat(check(SKEW, "--initial", "10").unwrapped())
                 .contains("read x → nil, but no transaction wrote that");
         String lists =
                 SKEW.replace("[:w :y 1]", "[:append :y 1]").replace("[:w :x 2]", "[:append :x 2]");
@@ -184,7 +183,7 @@ class CheckTransactionsTest {
     void theLevelThatIsAskedForDecides() throws IOException {
         assertThat(check(SKEW, "--level", "snapshot-isolation").code()).isEqualTo(Exit.OK);
         assertThat(check(SKEW, "--level", "serializable").code()).isEqualTo(Exit.NOT_MET);
-        assertThat(check(SKEW, "--level", "causal").out()).contains("transactional-causal  holds");
+        assertThat(check(SKEW, "--level", "causal").unwrapped()).contains("transactional-causal  holds");
         Ran misspelt = check(SKEW, "--level", "serialisable");
         assertThat(misspelt.code()).isEqualTo(Exit.USAGE);
         assertThat(misspelt.err()).contains("did you mean 'serializable'?");
@@ -231,7 +230,7 @@ class CheckTransactionsTest {
                 {:process 2, :type :ok, :f :read, :value [[:r 0 1] [:r 1 nil]]}
                 {:process 3, :type :ok, :f :read, :value [[:r 1 1] [:r 0 nil]]}
                 """;
-        assertThat(check(fork).out())
+        assertThat(check(fork).unwrapped())
                 .contains("prefix violated: long fork (G-nonadjacent)")
                 .contains("parallel-snapshot-isolation  holds");
     }
@@ -241,8 +240,8 @@ class CheckTransactionsTest {
         assertThat(check(BANK).code()).isEqualTo(Exit.OK);
         Ran wrong = check(BANK.replace("0 7", "0 10"));
         assertThat(wrong.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(wrong.out()).contains("The total is wrong: 20 in the first read");
-        assertThat(check(BANK.replace("0 7, 1 13", "0 -7, 1 27")).out())
+        assertThat(wrong.unwrapped()).contains("The total is wrong: 20 in the first read");
+        assertThat(check(BANK.replace("0 7, 1 13", "0 -7, 1 27")).unwrapped())
                 .contains("no-overdraft violated: Account 0 held -7.");
         assertThat(check(BANK, "--level", "serializable").code()).isEqualTo(Exit.UNDECIDED);
         assertThat(check(BANK.replace("0 7", "0 10"), "--level", "serializable").code())
@@ -253,13 +252,13 @@ class CheckTransactionsTest {
     void balancesMayHaveManyDigits() throws IOException {
         String rich = BANK.replace("{0 10,", "{0 3000000000,").replace("{0 7,", "{0 2999999997,");
         assertThat(check(rich).code()).isEqualTo(Exit.OK);
-        assertThat(check(rich.replace("{0 2999999997,", "{0 -9000000000,")).out())
+        assertThat(check(rich.replace("{0 2999999997,", "{0 -9000000000,")).unwrapped())
                 .contains("3000000010 in the first read of all accounts, and -8999999987")
                 .contains("Account 0 held -9000000000.");
         String together = BANK.replace(
                         "{0 10, 1 10}", "{0 9223372036854775807, 1 9223372036854775807}")
                 .replace("{0 7, 1 13}", "{0 9223372036854775806, 1 -9223372036854775808}");
-        assertThat(check(together).out())
+        assertThat(check(together).unwrapped())
                 .contains(
                         "18446744073709551614 in the first read of all accounts, and -2 in a later one");
     }
@@ -267,7 +266,7 @@ class CheckTransactionsTest {
     @Test
     void theTotalOfTheBeginningCanBeStated() throws IOException {
         assertThat(check(BANK, "--initial", "10").code()).isEqualTo(Exit.OK);
-        assertThat(check(BANK, "--initial", "11").out())
+        assertThat(check(BANK, "--initial", "11").unwrapped())
                 .contains(
                         "20 in a read of all accounts, but 2 accounts began with 11 each; 2 of 2");
         assertThat(check(BANK, "--initial", "a").err()).contains("expected a whole number");
@@ -277,18 +276,18 @@ class CheckTransactionsTest {
     @Test
     void anAccountMustNotVanishWithItsMoney() throws IOException {
         assertThat(check(BANK.replace("{0 7, 1 13}", "{0 20}")).code()).isEqualTo(Exit.OK);
-        assertThat(check(BANK.replace("{0 7, 1 13}", "{0 7}")).out())
+        assertThat(check(BANK.replace("{0 7, 1 13}", "{0 7}")).unwrapped())
                 .contains("and 7 in a later one without account 1;");
-        assertThat(check(BANK.replace("{0 10, 1 10}", "{}")).out())
+        assertThat(check(BANK.replace("{0 10, 1 10}", "{}")).unwrapped())
                 .contains("and 0 in an earlier one without accounts 0, 1;", "p0 read no account");
-        assertThat(check(BANK.replace("{0 7, 1 13}", "{0 20, 1 nil}")).out())
+        assertThat(check(BANK.replace("{0 7, 1 13}", "{0 20, 1 nil}")).unwrapped())
                 .contains("constant-total violated: Account 1 had no balance.");
     }
 
     @Test
     void theFirstReadOfABankMayBeTheOddOne() throws IOException {
         String later = BANK.substring(BANK.lastIndexOf("{:process 0, :type :invoke"));
-        assertThat(check(BANK.replace("{0 10,", "{0 12,") + later).out())
+        assertThat(check(BANK.replace("{0 10,", "{0 12,") + later).unwrapped())
                 .contains("22 in the first read of all accounts, but 20 in 2 of 3 reads.");
     }
 
@@ -306,7 +305,7 @@ class CheckTransactionsTest {
                 {:process 3, :type :ok, :f :read, :value {0 0, 1 1}}
                 """;
         Ran crossed = check(grows);
-        assertThat(crossed.out())
+        assertThat(crossed.unwrapped())
                 .contains(
                         "increments of registers that only grow, 4 transactions of 4 processes on 2"
                                 + " objects; 1 of unknown outcome, 0 failed",
@@ -329,10 +328,10 @@ class CheckTransactionsTest {
         String never = "read key 0 → 5, but no transaction wrote that";
         assertThat(check(once).code()).isEqualTo(Exit.OK);
         assertThat(check(once.replace(":read, :value {0 1}", ":read, :value {0 5}"))
-                        .out())
+                        .unwrapped())
                 .contains(never);
         assertThat(check(once.replace("{0 1}", "{0 5}").replace("{0 5}}\n{", "{}}\n{"))
-                        .out())
+                        .unwrapped())
                 .contains(never);
         String missing = once.replace("{0 0}", "{0 -1}").replace("{0 1}", "{0 0}");
         assertThat(check(missing).code()).isEqualTo(Exit.OK);
@@ -352,7 +351,7 @@ class CheckTransactionsTest {
                 """;
         Ran ran = check(dirty);
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out()).contains("read-committed violated: aborted read (G1a)");
+        assertThat(ran.unwrapped()).contains("read-committed violated: aborted read (G1a)");
         assertThat(check(dirty.replace(":fail", ":ok")).code()).isEqualTo(Exit.OK);
     }
 
@@ -408,8 +407,8 @@ class CheckTransactionsTest {
                 {:process 1, :type :invoke, :f :read, :value nil}
                 {:process 1, :type :ok, :f :read, :value [1 2]}
                 """;
-        assertThat(check(rows).out()).contains("register, 3 operations");
-        assertThat(check(rows, "--model", "dirty-reads").out())
+        assertThat(check(rows).unwrapped()).contains("register, 3 operations");
+        assertThat(check(rows, "--model", "dirty-reads").unwrapped())
                 .contains(
                         "3 transactions of 2 processes on 2 objects", "no transaction wrote that");
     }
@@ -419,7 +418,7 @@ class CheckTransactionsTest {
     void balancesMayBeInAVector() throws IOException {
         String vectors = BANK.replace("{0 10, 1 10}", "[10 10]").replace("{0 7, 1 13}", "[7 13]");
         assertThat(check(vectors).out()).isEqualTo(check(BANK).out());
-        assertThat(check(vectors.replace("[7 13]", "[7 14]")).out())
+        assertThat(check(vectors.replace("[7 13]", "[7 14]")).unwrapped())
                 .contains("0: 7, 1: 14; in all 21");
     }
 
@@ -441,7 +440,7 @@ class CheckTransactionsTest {
                 {:process 0, :type :invoke, :f :read, :value nil}
                 {:process 0, :type :ok, :f :read, :value [1]}
                 """;
-        assertThat(check(appends, "--model", "list-append").out()).contains("linearizable");
+        assertThat(check(appends, "--model", "list-append").unwrapped()).contains("linearizable");
     }
 
     /** Of a value that two transactions wrote no read says which one it saw. */
@@ -452,7 +451,7 @@ class CheckTransactionsTest {
                 + read.formatted(":invoke")
                 + read.formatted(":ok"));
         assertThat(ran.code()).isEqualTo(Exit.UNDECIDED);
-        assertThat(ran.out()).contains("Two transactions write y=1, in lines 1 and 2: a read");
+        assertThat(ran.unwrapped()).contains("Two transactions write y=1, in lines 1 and 2: a read");
     }
 
     @Test
@@ -465,7 +464,9 @@ class CheckTransactionsTest {
                 """);
         assertThat(ran.out().replace(folder + "/history", "skew.edn")).isEqualTo("""
                 Invalid: strict-serializable is violated.
-                skew.edn: as Jepsen writes it, transactions on registers, 2 transactions of 2 processes on 2 objects; 0 of unknown outcome, 0 failed
+                skew.edn:
+                as Jepsen writes it, transactions on registers, 2 transactions of 2 processes on
+                2 objects; 0 of unknown outcome, 0 failed
 
                   strict-serializable                      violated
                   ├─ strong-session-serializable           violated
@@ -485,11 +486,13 @@ class CheckTransactionsTest {
 
                 Strongest that held: strong-snapshot-isolation.
 
-                repeatable-read violated: write skew (G2-item): T1 missed T2's write ann="off", and T2 missed T1's write bob="off"; so each has to come before the other.
+                repeatable-read violated: write skew (G2-item): T1 missed T2's write ann="off",
+                and T2 missed T1's write bob="off"; so each has to come before the other.
                   line 3      T1, p0: read ann → nil, write bob="off"
                   line 4      T2, p1: read bob → nil, write ann="off"
 
-                strict-serializable, strong-session-serializable, serializable violated, too, since each implies repeatable-read.
+                strict-serializable, strong-session-serializable, serializable violated, too,
+                since each implies repeatable-read.
                 """);
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
     }

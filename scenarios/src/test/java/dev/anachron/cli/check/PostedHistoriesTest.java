@@ -81,7 +81,7 @@ class PostedHistoriesTest {
     void transactionsAreJudgedByTheOrderThatIsKnown(
             String what, String level, int code, String words) throws IOException {
         Ran ran = check(without(what, STALE_TRANSACTIONS), "--level", level);
-        assertThat(ran.out()).contains(words);
+        assertThat(ran.unwrapped()).contains(words);
         assertThat(ran.code()).isEqualTo(code);
     }
 
@@ -100,20 +100,20 @@ class PostedHistoriesTest {
             String what, int reader, String level, int code, String words) throws IOException {
         Ran ran = check(
                 without(what, STALE.replace(":process 1", ":process " + reader)), "--level", level);
-        assertThat(ran.out()).contains(words);
+        assertThat(ran.unwrapped()).contains(words);
         assertThat(ran.code()).isEqualTo(code);
     }
 
     @Test
     void realTimeCanShowThatAPromiseAboutSessionsHolds() throws IOException {
         assertThat(check(without("process", STALE_TRANSACTIONS.replace("[]", "[1]")))
-                        .out())
+                        .unwrapped())
                 .doesNotContain("undecided");
         assertThat(check(without(
                                 "process",
                                 STALE.replace(
                                         ":ok, :f :read, :value nil", ":ok, :f :read, :value 1")))
-                        .out())
+                        .unwrapped())
                 .doesNotContain("undecided");
     }
 
@@ -130,7 +130,7 @@ class PostedHistoriesTest {
         Ran ran = check("{:process 1, :type :ok, :f " + answer + "}\n"
                 + "{:process :nemesis, :type :info, :f :start}\n"
                 + "{:process 0, :type :ok, :f " + change + "}\n");
-        assertThat(ran.out()).contains("has no :invoke").doesNotContain("violated");
+        assertThat(ran.unwrapped()).contains("has no :invoke").doesNotContain("violated");
     }
 
     @Test
@@ -149,7 +149,7 @@ class PostedHistoriesTest {
     void aRepeatedIndexLeavesTheOrderOfTheFile() throws IOException {
         Ran ran = check(
                 STALE.replace(":invoke,", ":invoke, :index 1,").replace(":ok,", ":ok, :index 2,"));
-        assertThat(ran.out()).contains("Line 3 repeats :index 1, so the order of the file counts.");
+        assertThat(ran.unwrapped()).contains("Line 3 repeats :index 1, so the order of the file counts.");
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
     }
 
@@ -159,7 +159,7 @@ class PostedHistoriesTest {
                 "user=> (require '[elle.list-append :as a])\nuser=> (def h (h/history\n  #_=> ["
                         + STALE_TRANSACTIONS
                         + "]))\n(a/check {:consistency-models [:serializable]} h)\n");
-        assertThat(ran.out()).contains("3 transactions", "strict-serializable is violated");
+        assertThat(ran.unwrapped()).contains("3 transactions", "strict-serializable is violated");
     }
 
     @Test
@@ -167,8 +167,8 @@ class PostedHistoriesTest {
         String log = Files.readString(SAMPLES.resolve("log-with-generator.log"));
         String longer = log.replace(
                 ":f :start}", ":f :start}" + "\n {:type :invoke, :f :read}".repeat(500));
-        assertThat(check(longer).out()).contains("linearizable holds");
-        assertThat(check(log.substring(log.indexOf('\n') + 1)).out())
+        assertThat(check(longer).unwrapped()).contains("linearizable holds");
+        assertThat(check(log.substring(log.indexOf('\n') + 1)).unwrapped())
                 .contains("linearizable holds");
     }
 
@@ -176,12 +176,12 @@ class PostedHistoriesTest {
     void fieldsThatToolsAddAreAcceptedWithoutAWord() throws IOException {
         String more = STALE.replace(
                 "}", ", :node \"n1\", :keys [1], :exception {}, :debug 1, :types 2, :from 3}");
-        assertThat(check(more).out()).contains("violated").doesNotContain("field");
+        assertThat(check(more).unwrapped()).contains("violated").doesNotContain("field");
         assertThat(check("""
                 {"process": 0, "client": "a", "type": "invoke", "f": "write", "value": 1}
                 {"process": 0, "client": "a", "type": "ok", "f": "write", "value": 1}
                 """).code()).isEqualTo(Exit.OK);
-        assertThat(check(STALE.replace("}", ", :tiem 5}")).out())
+        assertThat(check(STALE.replace("}", ", :tiem 5}")).unwrapped())
                 .contains("The field ':tiem' in line 1 is ignored; did you mean ':time'?");
     }
 
@@ -196,7 +196,7 @@ class PostedHistoriesTest {
         "strong-PL-1, strong-read-uncommitted"
     })
     void ellesNamesForLevelsAreAccepted(String name, String ours) throws IOException {
-        assertThat(check(STALE_TRANSACTIONS, "--level", name).out()).contains(": " + ours + " ");
+        assertThat(check(STALE_TRANSACTIONS, "--level", name).unwrapped()).contains(": " + ours + " ");
     }
 
     @Test
@@ -212,17 +212,17 @@ class PostedHistoriesTest {
                 .forEach(line ->
                         lines.add(line.replace("}", ", :time " + 250 * lines.size() + "}")));
         String timed = String.join("\n", lines);
-        assertThat(check(timed).out()).contains("taken as nanoseconds; --time-unit");
+        assertThat(check(timed).unwrapped()).contains("taken as nanoseconds; --time-unit");
         assertThat(check(timed, "--json").out()).contains("\"notes\"", "taken as nanoseconds");
-        assertThat(check(timed, "--time-unit", "ms").out())
+        assertThat(check(timed, "--time-unit", "ms").unwrapped())
                 .contains("taken as milliseconds", "at 0.500 s");
         assertThat(check(timed.replace(":time 500", ":time 500.25"), "--time-unit", "s")
-                        .out())
+                        .unwrapped())
                 .contains("at 500.250 s");
         assertThat(check(timed.replace("750", "1700000000000"), "--time-unit", "s")
                         .err())
                 .contains(":4:", "expected a smaller --time-unit");
-        assertThat(check(STALE, "--time-unit", "ms").out()).contains("--time-unit has no effect");
+        assertThat(check(STALE, "--time-unit", "ms").unwrapped()).contains("--time-unit has no effect");
         assertThat(check(timed, "--time-unit", "sm").code()).isEqualTo(2);
     }
 
@@ -236,11 +236,11 @@ class PostedHistoriesTest {
                 "--out",
                 result);
         Ran first = Ran.of("check", result);
-        assertThat(first.out()).contains("Not judged: local; add --variant local to judge it.");
+        assertThat(first.unwrapped()).contains("Not judged: local; add --variant local to judge it.");
         assertThat(first.code()).isEqualTo(Exit.OK);
         assertThat(Ran.of("check", result, "--json").out()).contains("Not judged: local");
         Ran other = Ran.of("check", result, "--variant", "local");
-        assertThat(other.out()).doesNotContain("Not judged: ");
+        assertThat(other.unwrapped()).doesNotContain("Not judged: ");
         assertThat(other.code()).isEqualTo(Exit.NOT_MET);
     }
 
@@ -262,8 +262,7 @@ class PostedHistoriesTest {
             {:process 0 :type :invoke :f :write :value 1};  T1: {:process 0 :type :ok :f :write :value 1} | 2 | :2:3: 'T1:' comes before the event
             """)
     void nothingIsPassedOverInSilence(String lines, int code, String words) throws IOException {
-        Ran ran = check(lines.replace(';', '\n') + "\n");
-        assertThat(ran.out() + ran.err()).contains(words);
+        Ran ran = check(lines.replace(';', '\n') + "\n"); assertThat(ran.unwrapped() + ran.err()).contains(words);
         assertThat(ran.code()).isEqualTo(code);
     }
 }

@@ -47,9 +47,9 @@ class UnusualTransactionsTest {
                 "[[:w 12345678901 1] [:w \"12345678901\" 2]]",
                 "[[:r 12345678901 nil] [:r \"12345678901\" nil]]"
                         + " => [[:r 12345678901 1] [:r \"12345678901\" 2]]"));
-        assertThat(ran.out()).contains("on 6 objects", "Strongest that held: strict-serializable.");
+        assertThat(ran.unwrapped()).contains("on 6 objects", "Strongest that held: strict-serializable.");
         assertThat(check(one("[[:w :x 1] [:w \"x\" 2]]", "[[:r \"x\" nil]] => [[:r \"x\" 1]]"))
-                        .out())
+                        .unwrapped())
                 .contains("read \"x\" → 1, but no transaction wrote that");
     }
 
@@ -61,18 +61,18 @@ class UnusualTransactionsTest {
                                 + " => [[:w {:b 2 :a 1} #{[2 {:y 2 :x 1}] 1}] [:append #{2 1} {:d 1 :c 1.5}]]",
                         "[[:r {:b 2, :a 1} nil] [:r #{1 2} nil]]"
                                 + " => [[:r {:a 1 :b 2} #{[2 {:x 1 :y 2}] 1}] [:r #{2 1} [{:c 1.5 :d 1}]]]"));
-        assertThat(ran.out()).contains("on 2 objects", "Strongest that held: strict-serializable.");
+        assertThat(ran.unwrapped()).contains("on 2 objects", "Strongest that held: strict-serializable.");
         assertThat(check(one(
                                 "[[:w :x {:a [1 2]}] [:w :y 1]]",
                                 "[[:r :x nil]] => [[:r :x {:a [2 1]}]]"))
-                        .out())
+                        .unwrapped())
                 .contains("no transaction wrote that");
         assertThat(check("""
                                 {"process":0,"type":"invoke","f":"txn","value":[["w","k",{"a":1,"b":2}],["r","j",null]]}
                                 {"process":0,"type":"ok","f":"txn","value":[["w","k",{"a":1,"b":2}],["r","j",null]]}
                                 {"process":1,"type":"invoke","f":"txn","value":[["r","k"]]}
                                 {"process":1,"type":"ok","f":"txn","value":[["r","k",{"b":2.0,"a":1}]]}
-                                """).out()).contains("Strongest that held: strict-serializable.");
+                                """).unwrapped()).contains("Strongest that held: strict-serializable.");
     }
 
     @Test
@@ -87,9 +87,9 @@ class UnusualTransactionsTest {
     void theIdOfAWriteDoesNotExplainAnotherValue() throws IOException {
         String write = "[[:w :x 1]] :write-ids [7]";
         String read = "[[:r :x nil]] :write-ids [nil] => ";
-        assertThat(check(one(write, read + "[[:r :x 1]] :write-ids [7]")).out())
+        assertThat(check(one(write, read + "[[:r :x 1]] :write-ids [7]")).unwrapped())
                 .contains("Strongest that held: strict-serializable.");
-        assertThat(check(one(write, read + "[[:r :x 2]] :write-ids [7]")).out())
+        assertThat(check(one(write, read + "[[:r :x 2]] :write-ids [7]")).unwrapped())
                 .contains("read x → 2, but no transaction wrote that");
         assertThat(check(one(write, read + "[[:r :x 1]]")).err())
                 .contains(":4:", "expected :write-ids with an entry for each operation");
@@ -103,7 +103,7 @@ class UnusualTransactionsTest {
                 {:process 1, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]}
                 {:process 1, :type :ok, :f :txn, :value [[:r :x [1 2]] [:r :y 1]]}
                 """);
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains("transactions on registers", "Strongest that held: strict-serializable.");
     }
 
@@ -130,10 +130,10 @@ class UnusualTransactionsTest {
                 {:index 0, :process 0, :type :invoke, :f :txn, :value [[:w :x 1] [:w :y 1]]}
                 {:index 1, :process 0, :type :ok, :f :txn, :value [[:w :x 1] [:w :y 1]]}
                 """;
-        assertThat(check(late).out()).contains("Strongest that held: strict-serializable.");
-        assertThat(check(late.replace(":index 2", ":index 3")).out())
+        assertThat(check(late).unwrapped()).contains("Strongest that held: strict-serializable.");
+        assertThat(check(late.replace(":index 2", ":index 3")).unwrapped())
                 .contains("Line 2 repeats :index 3, so the order of the file counts.");
-        assertThat(check(late.replaceAll(":index \\d, ", "")).out())
+        assertThat(check(late.replaceAll(":index \\d, ", "")).unwrapped())
                 .as("without an index the file has the order")
                 .doesNotContain("Strongest that held: strict-serializable.");
     }
@@ -183,11 +183,11 @@ class UnusualTransactionsTest {
                 """;
         assertThat(check(history).err()).contains(":4:1: by its :time, this happened long before");
         assertThat(check(history.replace(":time 100000000,", ":time 1100000000,"))
-                        .out())
+                        .unwrapped())
                 .contains("first in line 3, by up to 1s; the order of the file was taken.");
         assertThat(check(history.replace(":time 0,", ":time 999000000,")
                                 .replace(":time 100000000,", ":time 1100000000,"))
-                        .out())
+                        .unwrapped())
                 .contains("first in line 3, by up to 1ms;");
     }
 
@@ -203,7 +203,7 @@ class UnusualTransactionsTest {
         assertThat(check("""
                         {:process 0, :type :invoke, :f :transfer, :value {:from 0, :to 1, :amount 3}}
                         {:process 0, :type :ok, :f :transfer, :value {:from 0, :to 1, :amount 3}}
-                        """).out()).contains("no-overdraft    holds, untested");
+                        """).unwrapped()).contains("no-overdraft    holds, untested");
         assertThat(check("""
                         {:process 0, :type :invoke, :f :read, :value nil}
                         {:process 0, :type :ok, :f :read, :value {:a 9223372036854775808 :b 0}}

@@ -42,7 +42,7 @@ class CompareTest {
                 .hasSize(2)
                 .first()
                 .asString()
-                .startsWith("  traces: the same ");
+                .isEqualTo("  traces: the same");
     }
 
     private Path run(String name, String variant, String... more) {

@@ -46,8 +46,7 @@ class ReplayCasesTest {
         assertThat(replay.out())
                 .containsSubsequence(
                         "got a stale read",
-                        "availability",
-                        "broke linearizable",
+                        "Broke linearizable", "Availability",
                         "All events were the same");
         assertThat(Ran.of("blame", result()).out()).contains("needed");
         assertThat(Ran.of("compare", "--twin", result(), "--set", "cluster.settings.heartbeat=49ms")
@@ -118,9 +117,7 @@ class ReplayCasesTest {
     @Test
     void onlyAnIncompleteProofIsCalledAnExcerpt() {
         assertThat(Ran.of("check", CASES.resolve("short-proof.edn").toString())
-                        .out()
-                        .lines()
-                        .filter(line -> line.contains("excerpt")))
+                        .out().split("\\R\\R")).filteredOn(paragraph -> paragraph.contains("excerpt"))
                 .singleElement()
                 .asString()
                 .startsWith("linearizable violated");

@@ -22,12 +22,7 @@ class ExploreUpgradesTest {
     void aStepThatIsNotExploredToTheEndDoesNotHideALaterOne() {
         Ran ran = explore("half-is-a-majority");
         assertThat(ran.out().lines().filter(line -> line.startsWith("raft, ")))
-                .hasSize(3)
-                .last()
-                .asString()
-                .endsWith(" when n1 and n2 have version new:");
-        assertThat(ran.out())
-                .contains("not explored to the end", "election-safety is violated; found after");
+                .hasSize(3); assertThat(ran.unwrapped()).containsSubsequence("not explored to the end", " when n1 and n2 have version new:", "election-safety is violated; found after");
         assertThat(ran.code()).isEqualTo(1);
     }
 

@@ -70,7 +70,7 @@ class HuntCommandTest {
                 "--out",
                 out.toString());
         assertThat(hunt.code()).as(hunt.err()).isEqualTo(1);
-        assertThat(hunt.out())
+        assertThat(hunt.unwrapped())
                 .contains("election-safety is violated", "had two leaders", "Report: ");
         assertThat(out.resolve("report.html")).exists();
         assertThat(Draft.of(Files.readString(out.resolve("scenario.yaml"))).size("faults"))
@@ -84,11 +84,9 @@ class HuntCommandTest {
                 "hunt",
                 scenario("{ protocol: raft, nodes: 3, settings: { reads: local } }"),
                 "--runs",
-                "40",
-                "--out",
-                folder.resolve("none").toString());
+                "40", "--details", "--out", folder.resolve("none").toString());
         assertThat(hunt.code()).as(hunt.err()).isZero();
-        assertThat(hunt.out())
+        assertThat(hunt.unwrapped())
                 .contains(
                         "judged only with --promise: linearizable",
                         "No finding in 40 runs.",
@@ -133,7 +131,7 @@ class HuntCommandTest {
                     "--out",
                     folder.resolve("run" + finding).toString());
             assertThat(run.code()).as(run.err()).isZero();
-            assertThat(run.out())
+            assertThat(run.unwrapped())
                     .contains("n1 failed ", "Fragile.java:", "A node threw an exception.");
             assertThat(Ran.of("replay", out.resolve(finding).toString(), "--with", with)
                             .code())
@@ -149,7 +147,7 @@ class HuntCommandTest {
                                 "20",
                                 "--out",
                                 folder.resolve("small").toString())
-                        .out())
+                        .unwrapped())
                 .contains("no-exceptions is violated");
         Ran sweep = Ran.of(
                 "sweep",

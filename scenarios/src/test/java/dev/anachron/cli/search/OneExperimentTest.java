@@ -131,7 +131,9 @@ class OneExperimentTest {
     void theChartsOfAnEarlierReleaseAreRecognised() throws IOException {
         given("unfinished-reads");
         sweep("a --seeds 1");
-        Files.delete(folder.resolve("a/.anachron-files"));
+        for (String later : List.of(".anachron-files", "charts/overview.png", "charts/overview.svg")) {
+ Files.delete(folder.resolve("a").resolve(later));
+ }
         Path own = put("a/charts/curve-final.svg", "mine");
         assertThat(sweep("a --seeds 1").code()).isZero();
         assertThat(own).hasContent("mine");

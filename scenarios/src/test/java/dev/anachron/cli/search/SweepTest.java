@@ -91,9 +91,9 @@ class SweepTest {
         assertThat(ran.code()).as(ran.err()).isZero();
         assertThat(ran.out())
                 .contains("cut-off, seeds 1..12: 24 runs")
-                .containsPattern("\nbase +\\d+ of 12: .* linearizable")
-                .containsPattern("\nread-index +0 of 12: 0 % \\(0 % to 24.2 %\\) +any promise")
-                .contains("expected: 3 of 3 expectations met");
+                .containsPattern("\nbase +linearizable in \\d+ of 12")
+                .containsPattern("\nread-index +linearizable\n")
+                .contains("3 of 3 expectations met", "--seed 1 --variant base");
         assertThat(files("a"))
                 .containsKeys(
                         "report.html",
@@ -124,7 +124,7 @@ class SweepTest {
             run[words.length] = "--json";
             run[words.length + 1] = "--out";
             run[words.length + 2] = folder.resolve("again").toString();
-            assertThat(Ran.of(run).out()).contains("\"traceHash\" : \"" + hash + "\"");
+            assertThat(Ran.of(run).unwrapped()).contains("\"traceHash\" : \"" + hash + "\"");
         }
     }
 
@@ -284,9 +284,9 @@ class SweepTest {
                 "cluster.nodes=3,5",
                 "--set",
                 "cluster.settings.reads=local,lease");
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains("12: 48 runs")
-                .contains("base, cluster.nodes=3, cluster.settings.reads=local");
+                .contains("--set cluster.nodes=3 --set cluster.settings.reads=local");
         assertThat(file("grid", "sweep.jsonl"))
                 .contains("\"sets\":[\"cluster.nodes=5\",\"cluster.settings.reads=lease\"]")
                 .contains("--set cluster.nodes=5 --set cluster.settings.reads=lease");
@@ -295,11 +295,8 @@ class SweepTest {
     @Test
     void aValueThatTheVariantOverridesIsNamed() {
         Ran ran = sweep("idle", "--set", "cluster.settings.reads=local,lease");
-        assertThat(ran.out())
-                .contains("read-index, reads = lease ran the very same as read-index,"
-                        + " reads = local: the value has no effect, or the variant sets"
-                        + " its own")
-                .doesNotContain("base, reads = lease ran the very same");
+        assertThat(ran.unwrapped())
+                .contains("‘read-index, reads = lease’ ran the very same as ‘read-index, reads = local’", "the variant sets its own").doesNotContain("‘base, reads = lease’ ran the very same");
     }
 
     @Test
@@ -322,14 +319,14 @@ class SweepTest {
                 "--json",
                 "--out",
                 folder.resolve("five").toString());
-        assertThat(ran.out()).contains(hash);
+        assertThat(ran.unwrapped()).contains(hash);
     }
 
     @Test
     void aRunThatTakesTooMuchIsALineAndTheOthersGoOn() throws Exception {
         Ran ran = sweep("budget", "--events", "950");
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out()).contains("out-of-budget");
+        assertThat(ran.unwrapped()).contains("out-of-budget");
         List<String> lines = file("budget", "sweep.jsonl").lines().toList();
         assertThat(lines).hasSize(24);
         assertThat(lines)
@@ -355,7 +352,7 @@ class SweepTest {
                 "--out",
                 folder.resolve("until").toString());
         assertThat(ran.err()).doesNotContain("anachron:");
-        assertThat(ran.out()).contains("seeds 1..100: 100 runs");
+        assertThat(ran.unwrapped()).contains("seeds 1..100: 100 runs");
     }
 
     @Test
@@ -366,9 +363,9 @@ class SweepTest {
         Path junit = folder.resolve("junit.xml");
         Ran ran = sweep("unmet", "--junit", junit.toString());
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.out())
+        assertThat(ran.unwrapped())
                 .contains("linearizable: violated, with every seed: NOT MET (met by 0 of 12)")
-                .contains("not with seed 1 2 3 4 5 6 7 8 …; see anachron run");
+                .contains("not with seed 1 2 3 4 5 6 7 8 …", "To repeat a run that did not meet");
         assertThat(Files.readString(junit))
                 .contains("name=\"linearizable: violated, with every seed\"")
                 .contains("<failure message=\"met with 0 of 12 seeds\">");

@@ -74,10 +74,10 @@ class TerminalTest {
     }
 
     @Test
-    void aSweepNamesTheWeakestPromiseAndTheExpectedOne() {
+    void aSweepNamesThePromiseThatARunNames() {
         String out = ran("sweep", "write-skew", "--seeds", "1..2");
         assertThat(unwrapped(out))
-                .contains("repeatable-read, serializable and 2 stronger")
+                .contains("serializable in 2 of 2 runs")
                 .doesNotContain("strict-serializable");
     }
 

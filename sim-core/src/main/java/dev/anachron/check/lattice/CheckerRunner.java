@@ -1,5 +1,7 @@
 package dev.anachron.check.lattice;
 
+import dev.anachron.check.session.Occasions;
+
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -35,8 +37,8 @@ public final class CheckerRunner {
     private static final List<String> OF_READS =
             List.of("causal", "pram", "monotonic-reads", "read-your-writes");
 
-    private static final Verdict UNRELATED =
-            Verdict.untested("Nothing to judge: no client made both operations that it relates.");
+    /** These take little time, and their violation decides the models that take long. */
+    private static final List<String> FIRST = List.of(LINEARIZABLE, "read-your-writes", "monotonic-reads");
 
     private static final long LONG = 5_000_000;
     private static final Dossier.Question<Long> CLIENTS = run -> run.history().operations().stream()
@@ -44,85 +46,101 @@ public final class CheckerRunner {
             .distinct()
             .count();
 
-    private CheckerRunner() {}
+    private final Dossier run;
+    private final Collection<String> asked;
+    private final boolean withReasons;
 
-    /** The verdicts of the checkers, in the same order. */
+    /** The models of orders take a time of clients times operations. */
+    private final boolean isLong;
+
+    private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+
+    /** The models that are known to hold, each with the reason. */
+    private final Map<String, String> implied = new LinkedHashMap<>();
+
+    private CheckerRunner(Dossier run, Collection<String> asked, boolean withReasons) {
+        this.run = run;
+        this.asked = asked;
+        this.withReasons = withReasons;
+        this.isLong = run.answer(CLIENTS) * run.history().operations().size() > LONG;
+    }
+
+    /** The verdicts of the checkers, in the same order. All of them are asked for. */
     public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run) {
-        Map<String, Verdict> verdicts = open(checkers);
-        if (isLong(run)) {
-            checkers.stream()
-                    .filter(one -> one.name().equals(LINEARIZABLE))
-                    .forEach(one -> verdicts.put(LINEARIZABLE, one.judge(run)));
-            if (verdicts.containsKey(SEQUENTIAL) && !holds(LINEARIZABLE, verdicts)) {
-                proveSequential(run, verdicts);
-            }
-        }
-        for (Checker checker : checkers) {
-            if (!checker.name().equals(SEQUENTIAL)
-                    && !(checker.name().equals(LINEARIZABLE) && isLong(run))) {
-                verdicts.put(checker.name(), judge(checker, run, verdicts));
-            }
-        }
-        checkers.stream()
-                .filter(one -> one.name().equals(SEQUENTIAL) && !holds(SEQUENTIAL, verdicts))
-                .forEach(one -> sequential(one, run, verdicts));
-        return closed(verdicts);
-    }
-
-    /** The weaker models take a time of clients times operations, which is too much for a reason of their own. */
-    private static boolean isLong(Dossier run) {
-        return run.answer(CLIENTS) * run.history().operations().size() > LONG;
-    }
-
-    /** Does not search for what follows from a stronger model that was judged first. */
-    private static Verdict judge(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
-        return checker instanceof OrderChecker order
-                        && (holds(LINEARIZABLE, verdicts) || holds(SEQUENTIAL, verdicts))
-                        && Lattice.implied(LINEARIZABLE).contains(checker.name())
-                ? isLong(run) ? Verdict.unknown("") : order.atOnce(run)
-                : checker.judge(run);
+        return withReasons(checkers, run, checkers.stream().map(Checker::name).toList());
     }
 
     /**
-     * Judges without checking each model: one that holds because a stronger one does is not checked
-     * itself.
+     * Judges for a reader, who gets each checker's own reason unless the run is long.
      *
-     * @param asked the checkers whose own reasons are needed
+     * @param asked the promises that deserve a long search
      */
-    public static Map<String, Verdict> judge(
-            List<Checker> checkers, Dossier run, Collection<String> asked) {
-        Map<String, Verdict> verdicts = open(checkers);
-        List<Checker> strongestFirst = new ArrayList<>(checkers);
-        strongestFirst.sort(Comparator.comparingInt(checker -> rank(checker.name())));
-        Set<String> kept = new LinkedHashSet<>();
-        for (Checker checker : strongestFirst) {
+    public static Map<String, Verdict> withReasons(List<Checker> checkers, Dossier run, Collection<String> asked) {
+        return new CheckerRunner(run, asked, true).judgeAll(checkers);
+    }
+
+    /** Finds the same verdicts for statistics, which need only the reasons of the promises that are asked for. */
+    public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run, Collection<String> asked) {
+        return new CheckerRunner(run, asked, false).judgeAll(checkers);
+    }
+
+    private Map<String, Verdict> judgeAll(List<Checker> checkers) {
+        checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
+        for (Checker checker : checkers.stream().sorted(Comparator.comparingInt(one -> rank(one.name()))).toList()) {
             String name = checker.name();
-            boolean follows = kept.contains(name) && !asked.contains(name);
-            if (!follows && name.equals(SEQUENTIAL)) {
-                sequential(checker, run, verdicts);
-            } else if (!follows) {
-                verdicts.put(name, checker.judge(run));
-            } else if (!Sessions.couldBreak(name, run.history())) {
-                verdicts.put(name, UNRELATED);
-            }
-            if (!follows && Lattice.has(name) && holds(name, verdicts)) {
-                kept.addAll(following(name, run));
-            } else if (name.equals(LINEARIZABLE)
-                    && !asked.contains(SEQUENTIAL)
-                    && proveSequential(run, verdicts)) {
-                kept.add(SEQUENTIAL);
-                kept.addAll(Lattice.implied(SEQUENTIAL));
+            String reason = implied.get(name);
+            verdicts.put(name, reason == null ? search(checker) : confirm(checker, reason));
+            if (reason == null && Lattice.has(name) && holds(name, verdicts)) {
+                imply(following(name, run), name);
+            } else if (name.equals(LINEARIZABLE) && verdicts.containsKey(SEQUENTIAL)
+                    && Sessions.readKnownObject(run.history()) && SeenInOrder.by(run)) {
+                implied.put(SEQUENTIAL, "All operations fit the store's order.");
+                imply(Lattice.implied(SEQUENTIAL), SEQUENTIAL);
             }
         }
         return closed(verdicts);
     }
 
-    /** Notes the verdict if a run tests sequential consistency, and its versions prove it. */
-    private static boolean proveSequential(Dossier run, Map<String, Verdict> verdicts) {
-        if (Sessions.readKnownObject(run.history()) && SeenInOrder.by(run)) {
-            verdicts.put(SEQUENTIAL, Verdict.valid("All operations fit the store's order."));
+    private void imply(Collection<String> weaker, String stronger) {
+        weaker.forEach(one -> implied.putIfAbsent(one, followsFrom(stronger)));
+    }
+
+    private static String followsFrom(String stronger) {
+        return "It follows from " + stronger + ", which holds.";
+    }
+
+    /** Leaves the verdict to {@link #closed} if a weaker model is broken, and a proof of its own would take long. */
+    private Verdict search(Checker checker) {
+        if (!(checker instanceof OrderChecker order)) {
+            return checker.judge(run);
         }
-        return holds(SEQUENTIAL, verdicts);
+        boolean brief = isLong && !asked.contains(order.name());
+        if ((brief || order instanceof Sequential) && Lattice.MAP.followsFromWeaker(verdicts, order.name())) {
+            return Verdict.unknown("");
+        }
+        return (brief ? order.brief() : order).judge(run);
+    }
+
+    /** A model that is known to hold counts as tested only if the history has an occasion to break this very model. */
+    private Verdict confirm(Checker checker, String reason) {
+        String name = checker.name();
+        boolean tooLong = isLong && checker instanceof OrderChecker;
+        boolean needsReason = withReasons || asked.contains(name);
+        if (!tooLong && (needsReason || !Occasions.areCertain(name, run))) {
+            Verdict own = ownVerdict(checker);
+            if (own.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
+                return own;
+            }
+        }
+        return Occasions.exist(name, run) ? Verdict.valid(reason) : Verdict.untested(reason);
+    }
+
+    /** A linearizable run needs no search for an order. */
+    private Verdict ownVerdict(Checker checker) {
+        if (checker instanceof OrderChecker order && holds(LINEARIZABLE, verdicts)) {
+            return order instanceof Sequential ? Sequential.ofLinearizable(run) : order.atOnce(run);
+        }
+        return search(checker);
     }
 
     private static boolean holds(String name, Map<String, Verdict> verdicts) {
@@ -141,23 +159,11 @@ public final class CheckerRunner {
                 .toList();
     }
 
-    private static Map<String, Verdict> open(List<Checker> checkers) {
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
-        return verdicts;
-    }
 
-    /** Searches for an order only if the other verdicts leave the question open. */
-    private static void sequential(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
-        if (holds(LINEARIZABLE, verdicts)) {
-            verdicts.put(SEQUENTIAL, Sequential.ofLinearizable(run));
-        } else if (!Lattice.MAP.followsFromWeaker(verdicts, SEQUENTIAL)) {
-            verdicts.put(SEQUENTIAL, checker.judge(run));
-        }
-    }
 
     private static int rank(String name) {
-        return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
+        if (FIRST.contains(name)) { return FIRST.indexOf(name) - FIRST.size() - 1; }
+ return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
     }
 
     /**
@@ -222,7 +228,7 @@ public final class CheckerRunner {
 
     private static void keep(Map<String, Verdict> verdicts, String stronger) {
         boolean tested = verdicts.getOrDefault(stronger, Verdict.unknown("")).tested();
-        String reason = "It follows from " + stronger + ", which holds.";
+        String reason = followsFrom(stronger);
         for (String weaker : Lattice.implied(stronger)) {
             Verdict own = verdicts.get(weaker);
             if (own != null && own.status() != Status.VALID) {

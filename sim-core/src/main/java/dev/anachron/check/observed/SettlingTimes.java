@@ -1,5 +1,7 @@
 package dev.anachron.check.observed;
 
+import java.util.Comparator;
+
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -54,7 +56,7 @@ final class SettlingTimes {
     private final Map<NodeId, List<Interval>> down = new LinkedHashMap<>();
 
     /** By node, the times at which it acknowledged changes, in order. */
-    private final Map<NodeId, List<Long>> acknowledgements = new LinkedHashMap<>();
+    private final Map<NodeId, List<Operation>> acknowledgements = new LinkedHashMap<>();
 
     /** By object, the calls of the reads that missed nothing, in order. */
     private final Map<String, List<Long>> freshReads = new LinkedHashMap<>();
@@ -84,8 +86,8 @@ final class SettlingTimes {
                 .flatMap(ObservedObject::acknowledged)
                 .forEach(change -> acknowledgements
                         .computeIfAbsent(node(change), unused -> new ArrayList<>())
-                        .add(change.returnedNanos()));
-        acknowledgements.values().forEach(Collections::sort);
+                        .add(change));
+ acknowledgements.values().forEach(own -> own.sort(Comparator.comparingLong(Operation::returnedNanos)));
     }
 
     private static void add(Span<?> span, boolean lasting, List<Interval> times) {
@@ -135,7 +137,7 @@ final class SettlingTimes {
                     && (crash != null || hasTakenOver(read, write))
                     && !isShownElsewhere(read);
         } else if (crash != null) {
-            return calm || alone || acknowledges(node, crash.toNanos(), read.invokedNanos());
+            return calm || alone || hasRecovered(node, crash, read);
         }
         if (write.command() instanceof Command.Add add && isInSum(add, write, read)) {
             return true;
@@ -185,8 +187,19 @@ final class SettlingTimes {
                 : !down.isEmpty() && isCalm(read, OF_NODE_NANOS);
     }
 
+    /** An answer that arrives after a restart may have left before the crash, so only a later change shows that the node works again. */
+    private boolean hasRecovered(NodeId node, Interval crash, Operation read) {
+        return acknowledged(node, crash.toNanos(), read.invokedNanos()).stream().anyMatch(change -> change.invokedNanos() >= crash.fromNanos());
+    }
+
     private boolean acknowledges(NodeId node, long afterNanos, long untilNanos) {
-        return hasAny(acknowledgements.getOrDefault(node, List.of()), afterNanos, untilNanos);
+        return !acknowledged(node, afterNanos, untilNanos).isEmpty();
+    }
+
+    private List<Operation> acknowledged(NodeId node, long afterNanos, long untilNanos) {
+        List<Operation> all = acknowledgements.getOrDefault(node, List.of());
+        int first = firstIndex(all, one -> one.returnedNanos() > afterNanos);
+        return all.subList(first, Math.max(first, firstIndex(all, one -> one.returnedNanos() > untilNanos)));
     }
 
     private static boolean hasAny(List<Long> times, long afterNanos, long untilNanos) {

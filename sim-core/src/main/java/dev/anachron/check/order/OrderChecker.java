@@ -22,6 +22,11 @@ public abstract class OrderChecker extends AbstractChecker {
         return true;
     }
 
+    /** This checker with a budget for long runs whose scenario does not ask for its model. */
+    public OrderChecker brief() {
+        return this;
+    }
+
     /** The verdict on any history. */
     public Verdict check(Dependencies dependencies) {
         Verdict thinAir = Reads.thinAir(dependencies);

@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Propagation {
     /** The steps of all searches; only long histories with thousands of clients need more. */
-    private static final long STEPS = 400_000_000;
+    public static final long STEPS = 400_000_000;
+
+ /** The steps for a verdict that was not asked for. */
+ public static final long FEW_STEPS = 20_000_000;
 
     /** An edge costs as much as this many steps, which bounds their memory. */
     private static final int STEPS_PER_EDGE = 16;
@@ -41,6 +44,7 @@ public final class Propagation {
 
     private final @Nullable AmbiguousAnswers ambiguous;
     private final Answers answers;
+ private final long budget;
     private final Predecessors predecessors;
 
     /** By change, its slot, which it shares with the changes that it makes superfluous. */
@@ -78,8 +82,9 @@ public final class Propagation {
     /** A change that is due because {@code witness} saw its successor {@code seen}, perhaps {@code through} a read. */
     private record Due(int change, int seen, int witness, int through) {}
 
-    private Propagation(Dependencies on, Rule rule, @Nullable AmbiguousAnswers ambiguous) {
-        this.on = on;
+    private Propagation(Dependencies on, Rule rule, @Nullable AmbiguousAnswers ambiguous, long budget) {
+ this.budget = budget;
+ this.on = on;
         Writers writers = on.writers();
         this.ambiguous = ambiguous;
         this.answers = ambiguous == null ? on.answers() : new Answers(on, ambiguous);
@@ -103,17 +108,17 @@ public final class Propagation {
      *
      * @param demanded the order of changes that the model demands, without a cycle
      */
-    public static Result of(Order demanded, Rule rule) {
+    public static Result of(Order demanded, Rule rule, long budget) {
         Dependencies on = demanded.dependencies();
         if (Arrays.stream(on.chains()).noneMatch(chain -> readsSeveral(on, chain))) {
             return new Result(null, false);
         }
-        Propagation certain = new Propagation(on, rule, null);
+        Propagation certain = new Propagation(on, rule, null, budget);
         Verdict verdict = certain.lacking();
         verdict = verdict == null ? certain.circular(demanded) : verdict;
         if (verdict == null && !on.knowledge().byStore() && on.knowledge().ofSources() != null) {
             Dependencies whole = on.whole();
-            verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule)).lacking();
+            verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule), budget).lacking();
         }
         return new Result(verdict, certain.tested);
     }
@@ -153,7 +158,7 @@ public final class Propagation {
     }
 
     private boolean tooLong() {
-        return work + predecessors.work() + (ambiguous == null ? 0 : ambiguous.work()) > STEPS;
+        return work + predecessors.work() + (ambiguous == null ? 0 : ambiguous.work()) > budget;
     }
 
     private Verdict undecided() {

@@ -29,13 +29,21 @@ import org.jspecify.annotations.Nullable;
  * again after a later one.
  */
 public final class MonotonicWrites extends OrderChecker {
-    public MonotonicWrites() {
+    private final long budget;
+
+ public MonotonicWrites() { this(Propagation.STEPS); }
+
+ private MonotonicWrites(long budget) {
         super(
                 "monotonic-writes",
                 Asked.STORED,
                 "The changes of a client take effect in the order in which it made them, and none"
                         + " is seen without the earlier ones.");
-    }
+ this.budget = budget;
+ }
+
+ @Override
+ public OrderChecker brief() { return new MonotonicWrites(Propagation.FEW_STEPS); }
 
     @Override
     public Verdict settled(Dependencies on, Verdict first) {
@@ -77,7 +85,7 @@ public final class MonotonicWrites extends OrderChecker {
         if (missing != null) {
             return missing;
         }
-        Propagation.Result propagation = Propagation.of(order, Propagation.Rule.EARLIER_CHANGES);
+        Propagation.Result propagation = Propagation.of(order, Propagation.Rule.EARLIER_CHANGES, budget);
         Verdict lacking = propagation.verdict();
         if (lacking != null) {
             return lacking;

@@ -16,16 +16,6 @@ import java.util.function.Predicate;
 public final class Sessions {
     private Sessions() {}
 
-    /** Returns false for a session guarantee whose two operations no client made. */
-    public static boolean couldBreak(String promise, History history) {
-        return switch (promise) {
-            case "monotonic-reads" -> readTwice(history);
-            case "read-your-writes" -> readAfterChange(history);
-            case "monotonic-writes" -> changeTwice(history);
-            case "writes-follow-reads" -> changeAfterRead(history);
-            default -> true;
-        };
-    }
 
     /** Whether some client read an object that it had read or changed before. */
     public static boolean readKnownObject(History history) {
@@ -68,7 +58,7 @@ public final class Sessions {
         return !operation.isRead() && operation.outcome() != Outcome.FAIL;
     }
 
-    private static boolean follows(
+    static boolean follows(
             History history,
             Predicate<Operation> first,
             Predicate<Operation> second,

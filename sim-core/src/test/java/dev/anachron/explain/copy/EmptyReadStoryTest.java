@@ -40,7 +40,7 @@ class EmptyReadStoryTest {
                 c1 was told that write x=2 had been done.
                 c3 asked for x.
                 n1 answered that x had no value.
-                So c3 got a stale read: write x=2 had been acknowledged 690 ms before the read began.
+                So c3 got a stale read: write x=2 had been acknowledged before the read began.
                 """);
     }
 

@@ -63,7 +63,7 @@ class ExplanationTest {
                         c1 asked for x.
                         n1 still believed that it led term 1, and did not know that n3 led term 2 since 2.214 s.
                         n1 answered x = 102 (entry 2@1) from its own state, unchecked.
-                        So c1 got a stale read: write x=303 had been acknowledged 43 ms before the read began.
+                        So c1 got a stale read: write x=303 had been acknowledged before the read began.
                         """);
     }
 

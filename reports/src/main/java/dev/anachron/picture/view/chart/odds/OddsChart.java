@@ -56,7 +56,7 @@ public final class OddsChart extends AbstractChart implements Chart {
                 .map(turn -> new Point(vertex(turn.after()), true, words(turn)))
                 .toList();
         Series courses = new Series.Line(
-                "courses of chance that lead to it", Role.FIRST, false, false, line);
+                "repetitions in which it happened", Role.FIRST, false, false, line);
         Series decided = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
         return OverTime.figure(
                 run,
