@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DynamicTest;
 
 /**
  * A table of bad inputs and of all that is said of each: {@code == TITLE}, then the input, then each problem
- * after {@code ! }. With {@code -Danachron.rewrite=true} the problems are written anew, to be reviewed.
+ * after {@code ! }. With {@code -Danachron.golden=rewrite} the problems are written anew, to be reviewed.
  */
 public final class ProblemTable {
     private final Path file;
@@ -37,7 +37,7 @@ public final class ProblemTable {
     /** One test for each input: something is said of it, and exactly that. */
     public List<DynamicTest> tests(Reader reader) throws IOException {
         List<Case> cases = cases();
-        if (Boolean.getBoolean("anachron.rewrite")) {
+        if (Golden.isRewritten()) {
             rewrite(cases, reader);
         }
         return cases.stream()

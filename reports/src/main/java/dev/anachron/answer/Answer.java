@@ -94,11 +94,10 @@ public record Answer(String word, List<Part> parts, String more) {
         if (!demonstrates || !claimsPossibility(report.scenario())) {
             return "";
         }
-        return switch (written.style()) {
-            case "bad" -> report.scenario().told().unanswered().contains("") ? "" : "Yes.";
-            case "good" -> report.summary().main() == 0 ? "Not in this run." : "";
-            default -> "";
-        };
+        if (written.wrong()) {
+            return report.scenario().told().unanswered().contains("") ? "" : "Yes.";
+        }
+        return written.good() && report.summary().main() == 0 ? "Not in this run." : "";
     }
 
     /**

@@ -1,9 +1,6 @@
 package dev.anachron.answer;
 
 import dev.anachron.base.Digits;
-
-import java.util.Collections;
-
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -30,6 +27,7 @@ import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -66,14 +64,18 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                         && judged.run().faults().isEmpty())
                 .findFirst()
                 .map(queue -> queue.node() + " could not keep up: a message waited "
-                        + SimTime.length(queue.longestNanos()) + " in its queue.").or(this::longestQueue);
+                        + SimTime.length(queue.longestNanos()) + " in its queue.")
+                .or(this::longestQueue);
     }
 
     private Optional<String> longestQueue() {
         return judged.dossier().load().nodes().stream()
-                .filter(node -> Findings.number(judged, "queue-growth") > 0 && judged.run().faults().isEmpty())
+                .filter(node -> Findings.number(judged, "queue-growth") > 0
+                        && judged.run().faults().isEmpty())
                 .max(Comparator.comparingInt(node -> Collections.max(node.longestQueues())))
-                .map(node -> node.node() + " could not keep up: up to " + Digits.grouped(Collections.max(node.longestQueues())) + " messages waited in its queue.");
+                .map(node -> node.node() + " could not keep up: up to "
+                        + Digits.grouped(Collections.max(node.longestQueues()))
+                        + " messages waited in its queue.");
     }
 
     private boolean waitedForTimer(Interval time) {

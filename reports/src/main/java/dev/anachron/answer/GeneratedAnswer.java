@@ -1,9 +1,8 @@
 package dev.anachron.answer;
 
-import dev.anachron.base.Enumerations;
-
 import dev.anachron.answer.Answer.Part;
 import dev.anachron.base.ControlCharacters;
+import dev.anachron.base.Enumerations;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.words.MeasureWords;
@@ -108,15 +107,21 @@ final class GeneratedAnswer {
         RerunSentences reruns = new RerunSentences(main, finding);
         List<String> wordings = narrator.causes(story, reruns::mayBlame).toList();
         List<String> decisive = reruns.decisiveFaults();
- Optional<String> fault = Optional.of(decisive).filter(names -> !names.isEmpty() && names.size() <= 2).map(names -> Enumerations.all(names) + ".");
- String opening = decisive.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
+        Optional<String> fault = Optional.of(decisive)
+                .filter(names -> !names.isEmpty() && names.size() <= 2)
+                .map(names -> Enumerations.all(names) + ".");
+        String opening =
+                decisive.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
         if (fault.isPresent() && !narrator.causesNameFault(story, reruns::mayBlame)) {
             // A rule, such as the period of gossip, would seem to explain an age that the fault
             // caused.
             wordings = wordings.stream()
                     .skip(story.has(Conclusion.Stale.class) ? Math.max(0, wordings.size() - 1) : 0)
                     .toList();
- wordings = Stream.concat(wordings.stream().map(one -> one + " " + opening + fault.get()), wordings.stream()).toList();
+            wordings = Stream.concat(
+                            wordings.stream().map(one -> one + " " + opening + fault.get()),
+                            wordings.stream())
+                    .toList();
         }
         String scope = scope(finding, reruns);
         return Stream.of(

@@ -1,7 +1,5 @@
 package dev.anachron.answer;
 
-import dev.anachron.trace.FaultType;
-
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
@@ -11,6 +9,7 @@ import dev.anachron.check.invariant.Roles;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 
 import java.util.ArrayList;
@@ -26,9 +25,14 @@ record LeaderTable(Report report) {
     /** The table has about this many rows, which the variants share. */
     private static final int ROWS = 15;
 
-    private static final List<FaultType> HARMLESS_TO_VOTES = List.of(FaultType.CRASH, FaultType.POWER_CUT, FaultType.PAUSE, FaultType.TIMEOUT, FaultType.FAILOVERS);
+    private static final List<FaultType> HARMLESS_TO_VOTES = List.of(
+            FaultType.CRASH,
+            FaultType.POWER_CUT,
+            FaultType.PAUSE,
+            FaultType.TIMEOUT,
+            FaultType.FAILOVERS);
 
- private record Event(long atNanos, String text) {}
+    private record Event(long atNanos, String text) {}
 
     Table table() {
         int each = Math.max(2, ROWS / Math.max(1, report.variants().size()));
@@ -74,14 +78,23 @@ record LeaderTable(Report report) {
         List<NodeId> nodes = candidates.stream().map(RoleSpan::node).distinct().toList();
         RoleSpan first = candidates.get(0);
         boolean split = nodes.size() > 1 && couldElect(part, first.fromNanos());
-        return new Event(first.fromNanos(), NodeId.list(nodes) + (split ? " split the vote in " : " won no majority in ") + era + " " + first.epoch() + ".");
+        return new Event(
+                first.fromNanos(),
+                NodeId.list(nodes) + (split ? " split the vote in " : " won no majority in ") + era
+                        + " " + first.epoch() + ".");
     }
 
     /** Whether a majority was running, and no other fault can have kept the votes away. */
     private static boolean couldElect(Dossier part, long atNanos) {
         List<NodeId> nodes = part.shard().nodes();
-        return 2 * nodes.stream().filter(node -> part.timeline().stop(node, atNanos) == null).count() > nodes.size()
-                && part.timeline().faults().stream().filter(fault -> fault.contains(atNanos))
-                        .allMatch(fault -> HARMLESS_TO_VOTES.contains(fault.began().description().type()));
+        return 2
+                                * nodes.stream()
+                                        .filter(node -> part.timeline().stop(node, atNanos) == null)
+                                        .count()
+                        > nodes.size()
+                && part.timeline().faults().stream()
+                        .filter(fault -> fault.contains(atNanos))
+                        .allMatch(fault -> HARMLESS_TO_VOTES.contains(
+                                fault.began().description().type()));
     }
 }

@@ -1,11 +1,8 @@
 package dev.anachron.answer;
 
-import dev.anachron.report.Texts;
-
-import dev.anachron.base.Digits;
-
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
+import dev.anachron.base.Digits;
 import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.Elections;
@@ -20,6 +17,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.Subjects;
+import dev.anachron.report.Texts;
 import dev.anachron.report.VariantSummary;
 
 import java.util.List;
@@ -57,9 +55,10 @@ record NumberColumns(Report report, boolean complete) {
 
     private static Cell cell(Judged judged, String name) {
         if (name.equals(Elections.LEADER_CHANGES)) {
- double changes = Elections.leaderChanges(judged.dossier());
- return Cell.of(Double.isNaN(changes) ? Texts.NOTHING : Digits.grouped((long) changes)); }
- String text = Measures.BESIDE_AVAILABILITY.stream()
+            double changes = Elections.leaderChanges(judged.dossier());
+            return Cell.of(Double.isNaN(changes) ? Texts.NOTHING : Digits.grouped((long) changes));
+        }
+        String text = Measures.BESIDE_AVAILABILITY.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .map(one -> MeasureSentences.amount(

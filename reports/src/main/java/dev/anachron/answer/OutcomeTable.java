@@ -39,9 +39,11 @@ final class OutcomeTable {
                         .mapToObj(row -> Stream.concat(
                                         names.get(row).stream(),
                                         differing.values().stream().map(cells -> cells.get(row)))
-                                .toList()) .toList());
- return new Table(all.headings(), all.rows(), Math.min(all.texts(), nameColumns.size()), all.marks());
- }
+                                .toList())
+                        .toList());
+        return new Table(
+                all.headings(), all.rows(), Math.min(all.texts(), nameColumns.size()), all.marks());
+    }
 
     /** @param plural what the rows are, such as {@code variants} */
     RunTable.Common common(String plural) {

@@ -1,15 +1,13 @@
 package dev.anachron.answer;
 
-import dev.anachron.report.BrokenPromises;
-
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.scenario.Expectation;

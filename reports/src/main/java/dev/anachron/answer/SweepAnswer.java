@@ -1,38 +1,23 @@
 package dev.anachron.answer;
 
-import java.util.Comparator;
-
-import dev.anachron.report.BrokenPromises;
-
-import dev.anachron.report.Caveat;
-
-import java.util.Map;
-
-import dev.anachron.report.SearchOutcome;
-
 import dev.anachron.check.Measure;
-
-import java.util.List;
-
-import java.util.Optional;
-
-import java.util.LinkedHashMap;
-
-import java.util.stream.Stream;
-
-import java.util.HashMap;
-
-import java.util.stream.Collectors;
-
+import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.Caveat;
+import dev.anachron.report.SearchOutcome;
+import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Curve;
-import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
-import dev.anachron.sweep.Tally.Seeds;
 import dev.anachron.sweep.Tally.ExpectationResult;
+import dev.anachron.sweep.Tally.Seeds;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The sentences beside a sweep's table. None of them judges a curve, since that would have to guess the question. */
 public record SweepAnswer(Summary summary) {
@@ -45,12 +30,15 @@ public record SweepAnswer(Summary summary) {
 
     /** Names the seeds, for example {@code 1..200}. */
     public String seeds() {
-        return summary.seeds() == 0 ? "none" : summary.design().seed(0) + ".." + summary.design().seed(summary.seeds() - 1);
+        return summary.seeds() == 0
+                ? "none"
+                : summary.design().seed(0) + ".." + summary.design().seed(summary.seeds() - 1);
     }
 
     /** All sentences; empty if the table says all. */
     public String text() {
-        return Stream.concat(meetingExpectations().stream(), caveats().stream()).collect(Collectors.joining(" "));
+        return Stream.concat(meetingExpectations().stream(), caveats().stream())
+                .collect(Collectors.joining(" "));
     }
 
     public String name(Tally tally) {
@@ -61,31 +49,50 @@ public record SweepAnswer(Summary summary) {
     public List<String> caveats() {
         Map<Caveat, Caveat> counted = new HashMap<>();
         Map<String, List<Caveat>> byName = new LinkedHashMap<>();
-        summary.tallies().forEach(tally -> byName.put(name(tally),
-                tally.caveats().keySet().stream().map(one -> counted.computeIfAbsent(one, this::counted)).toList()));
+        summary.tallies()
+                .forEach(tally -> byName.put(
+                        name(tally),
+                        tally.caveats().keySet().stream()
+                                .map(one -> counted.computeIfAbsent(one, this::counted))
+                                .toList()));
         Stream<String> idle = summary.idle().entrySet().stream()
-                .map(same -> "‘" + same.getKey() + "’ ran the very same as ‘" + same.getValue() + "’: the difference changed no event, or the variant sets its own value.");
-        return Stream.of(Caveat.sentences(byName).stream(), survivors().stream(), idle).flatMap(some -> some.limit(CAVEATS_AT_MOST)).toList();
+                .map(same -> "‘" + same.getKey() + "’ ran the very same as ‘" + same.getValue()
+                        + "’: the difference changed no event, or the variant sets its own value.");
+        return Stream.of(Caveat.sentences(byName).stream(), survivors().stream(), idle)
+                .flatMap(some -> some.limit(CAVEATS_AT_MOST))
+                .toList();
     }
 
     /** Adds the number of runs, unless the caveat is in every run of the settings that have it. */
     private Caveat counted(Caveat caveat) {
-        List<Tally> having = summary.tallies().stream().filter(one -> one.caveats().containsKey(caveat)).toList();
+        List<Tally> having = summary.tallies().stream()
+                .filter(one -> one.caveats().containsKey(caveat))
+                .toList();
         long runs = having.stream().mapToLong(Tally::ended).sum();
-        long concerned = having.stream().mapToLong(one -> one.caveats().getOrDefault(caveat, 0L)).sum();
-        return concerned == runs ? caveat
-                : new Caveat(caveat.text() + " That concerns " + concerned + " of " + runs + " runs.", caveat.onlyIfAll());
+        long concerned = having.stream()
+                .mapToLong(one -> one.caveats().getOrDefault(caveat, 0L))
+                .sum();
+        return concerned == runs
+                ? caveat
+                : new Caveat(
+                        caveat.text() + " That concerns " + concerned + " of " + runs + " runs.",
+                        caveat.onlyIfAll());
     }
 
     /** An expectation on answered requests can be met by a store that hardly answers. */
     private Optional<String> survivors() {
         for (Tally tally : summary.tallies()) {
             for (ExpectationResult result : tally.expectations()) {
-                Quantity expected = summary.variables().quantity(result.expected().written().subject());
+                Quantity expected =
+                        summary.variables().quantity(result.expected().written().subject());
                 Measure complete = expected.measure();
-                if (complete != null && !complete.name().equals(expected.name()) && result.outcome() == SearchOutcome.MET
+                if (complete != null
+                        && !complete.name().equals(expected.name())
+                        && result.outcome() == SearchOutcome.MET
                         && tally.failures(expected).share() >= NOTABLY_FAILED) {
-                    return Optional.of("Requests failed, which the expectation on the " + expected.label() + " leaves out. To count them, expect '" + complete.name() + "'.");
+                    return Optional.of("Requests failed, which the expectation on the "
+                            + expected.label() + " leaves out. To count them, expect '"
+                            + complete.name() + "'.");
                 }
             }
         }
@@ -94,31 +101,44 @@ public record SweepAnswer(Summary summary) {
 
     /** Names the settings whose runs met their expectations; empty if there is no choice. */
     public Optional<String> meetingExpectations() {
-        List<Tally> judged = summary.tallies().stream().filter(one -> !one.cell().expectations().isEmpty()).toList();
-        List<String> names = judged.stream().filter(one -> one.outcome() == SearchOutcome.MET).map(this::name).toList();
+        List<Tally> judged = summary.tallies().stream()
+                .filter(one -> !one.cell().expectations().isEmpty())
+                .toList();
+        List<String> names = judged.stream()
+                .filter(one -> one.outcome() == SearchOutcome.MET)
+                .map(this::name)
+                .toList();
         if (judged.size() < 2) {
             return Optional.empty();
         } else if (names.isEmpty() || names.size() == summary.tallies().size()) {
-            return Optional.of((names.isEmpty() ? "No" : "Every") + " setting met its expectations.");
+            return Optional.of(
+                    (names.isEmpty() ? "No" : "Every") + " setting met its expectations.");
         }
-        return Optional.of(names.size() + " of " + judged.size() + " settings met their expectations: "
+        return Optional.of(names.size() + " of " + judged.size()
+                + " settings met their expectations: "
                 + String.join("; ", names.subList(0, Math.min(names.size(), NAMES_AT_MOST)))
                 + (names.size() > NAMES_AT_MOST ? "; …" : "."));
     }
 
     /** A run that missed an expectation, or else one that broke the promise of the question, or else the gravest. */
     public Optional<Replay> replay() {
-        Stream<Replay> unmet = summary.tallies().stream().flatMap(tally -> tally.expectations().stream())
-                .filter(one -> one.outcome() == SearchOutcome.NOT_MET && !one.expected().sometimes())
+        Stream<Replay> unmet = summary.tallies().stream()
+                .flatMap(tally -> tally.expectations().stream())
+                .filter(one -> one.outcome() == SearchOutcome.NOT_MET
+                        && !one.expected().sometimes())
                 .map(one -> replay("did not meet '" + one.expected().text() + "'", one.unmet()));
         String asked = summary.curves().answer().quantity().name();
-        Stream<Replay> broken = summary.tallies().stream().flatMap(tally -> tally.mainlyBroken().entrySet().stream())
-                .sorted(Map.Entry.comparingByKey(Comparator.comparing((String name) -> !name.equals(asked)).thenComparing(BrokenPromises.gravestFirst())))
+        Stream<Replay> broken = summary.tallies().stream()
+                .flatMap(tally -> tally.mainlyBroken().entrySet().stream())
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparing((String name) -> !name.equals(asked))
+                                .thenComparing(BrokenPromises.gravestFirst())))
                 .map(one -> replay("broke " + one.getKey(), one.getValue()));
         return unmet.findFirst().or(broken::findFirst);
     }
 
     private static Replay replay(String failure, Seeds seeds) {
-        return new Replay("To repeat a run that " + failure + ":", seeds.first().get(0).replay());
+        return new Replay(
+                "To repeat a run that " + failure + ":", seeds.first().get(0).replay());
     }
 }

@@ -1,52 +1,32 @@
 package dev.anachron.answer;
 
-import dev.anachron.sweep.Spread;
-
-import java.util.LinkedHashMap;
-
-import dev.anachron.base.Digits;
-
-import java.util.stream.Stream;
-
-import java.util.ArrayList;
-
-import java.util.stream.Collectors;
-
-import java.util.Comparator;
-
-import java.util.Map;
-
+import dev.anachron.answer.Table.Cell;
+import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Counts;
-
+import dev.anachron.base.Digits;
 import dev.anachron.check.measure.Elections;
-
-import dev.anachron.check.words.MeasureWords;
-
-import dev.anachron.picture.view.sweep.Amounts;
-
-import dev.anachron.sweep.TableNumbers;
-
 import dev.anachron.check.words.MeasureSentences;
-
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.picture.view.sweep.Amounts;
 import dev.anachron.report.LoadNotices;
-
-import java.util.function.Function;
-
-import java.util.function.Predicate;
-
-import java.util.List;
-
-import java.util.Optional;
-
-import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
-import dev.anachron.answer.Table.Cell;
-import dev.anachron.answer.Table.Column;
+import dev.anachron.sweep.Spread;
+import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.TableNumbers;
+import dev.anachron.sweep.Tally;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The columns of a sweep's table that concern a whole setting.
@@ -56,7 +36,7 @@ import dev.anachron.answer.Table.Column;
 record SweepColumns(Summary summary, List<Integer> order) {
     private static final int PROMISES_AT_MOST = 3;
     private static final double NOTABLY_SKIPPED = 0.1;
- private static final double OFTEN_SKIPPED = 0.25;
+    private static final double OFTEN_SKIPPED = 0.25;
 
     List<Tally> tallies() {
         return order.stream().map(summary.tallies()::get).toList();
@@ -64,59 +44,90 @@ record SweepColumns(Summary summary, List<Integer> order) {
 
     /** Without {@code about}, the first curve is only a choice for the chart. */
     private List<Curve> asked() {
-        return summary.curves().asked().stream().filter(one -> isAsked(one.quantity())).toList();
+        return summary.curves().asked().stream()
+                .filter(one -> isAsked(one.quantity()))
+                .toList();
     }
 
     private boolean isAsked(Quantity quantity) {
-        return quantity.name().equals(summary.variables().about()) || summary.variables().also().contains(quantity.name())
-                || (!quantity.isChance() && summary.tallies().stream().flatMap(one -> one.cell().expectations().stream())
-                        .anyMatch(one -> one.written().subject().equals(quantity.name())));
+        return quantity.name().equals(summary.variables().about())
+                || summary.variables().also().contains(quantity.name())
+                || (!quantity.isChance()
+                        && summary.tallies().stream()
+                                .flatMap(one -> one.cell().expectations().stream())
+                                .anyMatch(one -> one.written().subject().equals(quantity.name())));
     }
 
     void addAsked(OutcomeTable table, List<String> notes) {
-        asked().forEach(curve -> add(table, curve.quantity().label(), curve, SweepColumns::withInterval));
+        asked().forEach(curve ->
+                add(table, curve.quantity().label(), curve, SweepColumns::withInterval));
         if (summary.seeds() > 1) {
-            notes.add("Numbers are means of " + Counts.grouped(summary.seeds(), "seed") + (asked().isEmpty() ? "." : ", with 95 % intervals in brackets."));
+            notes.add("Numbers are means of " + Counts.grouped(summary.seeds(), "seed")
+                    + (asked().isEmpty() ? "." : ", with 95 % intervals in brackets."));
         }
-        asked().stream().flatMap(curve -> tooFewSamples(curve.quantity()).stream()).findFirst().ifPresent(notes::add);
-        farAboveMeans("staleness.max").ifPresent(time -> notes.add("The oldest read of any run was " + time + " old."));
-        farAboveMeans("unavailable-for").ifPresent(time -> notes.add("The longest outage of any run was " + time + "."));
-    }
+        asked().stream()
+                .flatMap(curve -> tooFewSamples(curve.quantity()).stream())
+                .findFirst()
+                .ifPresent(notes::add);
+        }
 
-    /** A mean of maxima hides a rare one. */
-    private Optional<String> farAboveMeans(String measure) {
-        List<Spread> spreads = summary.tallies().stream().flatMap(one -> Stream.ofNullable(one.measures().get(measure))).toList();
-        return spreads.stream().map(Spread::most).max(Double::compare)
-                .filter(most -> spreads.stream().allMatch(one -> most > 2 * one.mean()))
-                .map(most -> (any(one -> one.lowerBounds(measure) > 0) ? "at least " : "") + MeasureSentences.number(most, "ms"));
-    }
+/** A mean of maxima hides a rare one, so the largest gets a column if it is far above the mean in any setting. */
+private void addLargest(OutcomeTable table, String heading, String measure) {
+ Function<Tally, Optional<Spread>> spread = tally -> Optional.ofNullable(tally.measures().get(measure)).filter(one -> one.most() > 0);
+ if (any(tally -> spread.apply(tally).filter(one -> one.most() > 2 * one.mean()).isPresent())) {
+  add(table, Column.number(heading), tally -> spread.apply(tally).map(one -> (tally.lowerBounds(measure) > 0 ? "at least " : "") + MeasureSentences.number(one.most(), "ms")).orElse(""));
+ }
+}
 
-    private Optional<String> tooFewSamples(Quantity quantity) {
-        return quantity.latency().flatMap(one -> Optional.ofNullable(one.percentile()))
-                .filter(percentile -> summary.tallies().stream().anyMatch(tally -> tally.failures(quantity).all() < percentile.fewestSamples() * tally.ended()))
-                .map(percentile -> "The " + quantity.label() + " is uncertain: it needs " + Digits.grouped(percentile.fewestSamples()) + " requests per run.");
+private Optional<String> tooFewSamples(Quantity quantity) {
+        return quantity.latency()
+                .flatMap(one -> Optional.ofNullable(one.percentile()))
+                .filter(percentile -> summary.tallies().stream()
+                        .anyMatch(tally -> tally.failures(quantity).all()
+                                < percentile.fewestSamples() * tally.ended()))
+                .map(percentile -> "The " + quantity.label() + " is uncertain: it needs "
+                        + Digits.grouped(percentile.fewestSamples()) + " requests per run.");
     }
 
     void addNumbers(OutcomeTable table) {
         for (String name : TableNumbers.OF_SETTINGS) {
             Curve curve = summary.curves().ofTable(name, "");
             if (asked().stream().noneMatch(one -> one.quantity().name().equals(name))
-                    && (name.equals("availability") ? curve.means().getCount() > 0 : curve.means().getMax() > 0)) {
+                    && (name.equals("availability")
+                            ? curve.means().getCount() > 0
+                            : curve.means().getMax() > 0)) {
                 add(table, MeasureWords.label(name), curve, SweepColumns::mean);
             }
         }
-        if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
-            add(table, Column.number(MeasureWords.label(Elections.LEADER_CHANGES)),
-                    one -> Double.isNaN(one.tableMean(Elections.LEADER_CHANGES)) ? "" : Amounts.count(one.tableMean(Elections.LEADER_CHANGES)));
+        addLargest(table, "longest outage of any run", "unavailable-for"); addLargest(table, "oldest read of any run", "staleness.max");
+if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
+            add(
+                    table,
+                    Column.number(MeasureWords.label(Elections.LEADER_CHANGES)),
+                    one -> Double.isNaN(one.tableMean(Elections.LEADER_CHANGES))
+                            ? ""
+                            : Amounts.count(one.tableMean(Elections.LEADER_CHANGES)));
         }
-        // A client that skips requests flatters their latency, and does not put its load on the store.
-        boolean ofLoad = asked().stream().anyMatch(one -> LoadNotices.isOfLoad(one.quantity().name()));
-        if (any(one -> ofLoad ? skipped(one) >= NOTABLY_SKIPPED : skipped(one) >= OFTEN_SKIPPED && one.mean("availability") == 1)) {
+        // A client that skips requests flatters their latency, and does not put its load on the
+        // store.
+        boolean ofLoad = asked().stream()
+                .anyMatch(one -> LoadNotices.isOfLoad(one.quantity().name()));
+        if (any(one -> ofLoad
+                ? skipped(one) >= NOTABLY_SKIPPED
+                : skipped(one) >= OFTEN_SKIPPED && one.mean("availability") == 1)) {
             add(table, Column.number("requests skipped"), one -> percent(skipped(one)));
         }
         add(table, Column.number("overloaded"), one -> inRuns(one.overloaded(), one.runs()));
-        add(table, Column.number("little was tested"), one -> one.mean("requests.answered") == 0 ? "" : inRuns(one.vacuous().count(), one.runs()));
-        add(table, Column.number("did not finish"), one -> inRuns(one.runs() - one.ended(), one.runs()));
+        add(
+                table,
+                Column.number("little was tested"),
+                one -> one.mean("requests.answered") == 0
+                        ? ""
+                        : inRuns(one.vacuous().count(), one.runs()));
+        add(
+                table,
+                Column.number("did not finish"),
+                one -> inRuns(one.runs() - one.ended(), one.runs()));
     }
 
     private static double skipped(Tally tally) {
@@ -124,23 +135,45 @@ record SweepColumns(Summary summary, List<Integer> order) {
     }
 
     void addPromises(OutcomeTable table) {
-        table.add(Column.words("broke"), tallies().stream().map(one -> new Cell(broken(one), !one.violated().isEmpty())).toList());
-        List<String> telling = Stream.of(Stream.of(MeasureWords.toldBy(summary.variables().about())),
-                        summary.tallies().stream().flatMap(one -> one.mainlyBroken().keySet().stream()), PromiseColumns.USUAL.stream())
-                .flatMap(names -> names).distinct().toList();
-        add(table, Column.words("kept in these runs"), one -> telling.stream().filter(one.held()::contains).findFirst().orElse(""));
-        add(table, Column.words("undecided"), one -> Stream.concat(telling.stream(), one.undecided().keySet().stream())
-                .flatMap(name -> Stream.ofNullable(one.undecided().get(name)).map(seeds -> name + " " + inRuns(seeds.count(), one.ended())))
-                .findFirst().orElse(""));
+        table.add(
+                Column.words("broke"),
+                tallies().stream()
+                        .map(one -> new Cell(broken(one), !one.violated().isEmpty()))
+                        .toList());
+        List<String> telling = Stream.of(
+                        Stream.of(MeasureWords.toldBy(summary.variables().about())),
+                        summary.tallies().stream()
+                                .flatMap(one -> one.mainlyBroken().keySet().stream()),
+                        PromiseColumns.USUAL.stream())
+                .flatMap(names -> names)
+                .distinct()
+                .toList();
+        add(
+                table,
+                Column.words("kept in these runs"),
+                one -> telling.stream().filter(one.held()::contains).findFirst().orElse(""));
+        add(
+                table,
+                Column.words("undecided"),
+                one -> Stream.concat(telling.stream(), one.undecided().keySet().stream())
+                        .flatMap(name -> Stream.ofNullable(one.undecided().get(name))
+                                .map(seeds -> name + " " + inRuns(seeds.count(), one.ended())))
+                        .findFirst()
+                        .orElse(""));
     }
 
     /** Promises that broke equally often are named together. */
     private String broken(Tally tally) {
         String asked = MeasureWords.toldBy(summary.curves().answer().quantity().name());
         Map<Long, String> byCount = new LinkedHashMap<>();
-        tally.mainlyBroken().keySet().stream().sorted(Comparator.comparing(name -> !name.equals(asked))).limit(PROMISES_AT_MOST)
-                .forEach(name -> byCount.merge(tally.violated(name).count(), name, (some, next) -> some + ", " + next));
-        return byCount.entrySet().stream().map(same -> same.getValue() + " " + inRuns(same.getKey(), tally.ended())).collect(Collectors.joining("; "));
+        tally.mainlyBroken().keySet().stream()
+                .sorted(Comparator.comparing(name -> !name.equals(asked)))
+                .limit(PROMISES_AT_MOST)
+                .forEach(name -> byCount.merge(
+                        tally.violated(name).count(), name, (some, next) -> some + ", " + next));
+        return byCount.entrySet().stream()
+                .map(same -> same.getValue() + " " + inRuns(same.getKey(), tally.ended()))
+                .collect(Collectors.joining("; "));
     }
 
     private boolean any(Predicate<Tally> test) {
@@ -151,13 +184,18 @@ record SweepColumns(Summary summary, List<Integer> order) {
         table.add(column, tallies().stream().map(text).map(Cell::of).toList());
     }
 
-    private void add(OutcomeTable table, String heading, Curve curve, Function<Estimate, Cell> cell) {
-        table.add(Column.number(heading), order.stream().map(curve.estimates()::get).map(cell).toList());
+    private void add(
+            OutcomeTable table, String heading, Curve curve, Function<Estimate, Cell> cell) {
+        table.add(
+                Column.number(heading),
+                order.stream().map(curve.estimates()::get).map(cell).toList());
     }
 
     /** The text is empty for no run. */
     static String inRuns(long count, long runs) {
-        return count == 0 ? "" : "in " + Digits.grouped(count) + " of " + Counts.grouped(runs, "run");
+        return count == 0
+                ? ""
+                : "in " + Digits.grouped(count) + " of " + Counts.grouped(runs, "run");
     }
 
     static String percent(double share) {
@@ -166,7 +204,11 @@ record SweepColumns(Summary summary, List<Integer> order) {
 
     static Cell mean(Estimate estimate) {
         Quantity quantity = estimate.quantity();
-        return new Cell(Amounts.mean(estimate), quantity.isChance() ? estimate.mean() > 0 : NumberColumns.isHarm(quantity.name(), estimate.mean()));
+        return new Cell(
+                Amounts.mean(estimate),
+                quantity.isChance()
+                        ? estimate.mean() > 0
+                        : NumberColumns.isHarm(quantity.name(), estimate.mean()));
     }
 
     private static Cell withInterval(Estimate estimate) {
@@ -174,13 +216,19 @@ record SweepColumns(Summary summary, List<Integer> order) {
         Quantity quantity = estimate.quantity();
         List<String> remarks = new ArrayList<>();
         if (estimate.hasInterval() && !estimate.result().isAbsent()) {
-            remarks.add(Amounts.text(quantity, estimate.low()) + (estimate.lowerBounds() > 0 ? " or more" : " to " + Amounts.text(quantity, estimate.high())));
+            remarks.add(Amounts.text(quantity, estimate.low())
+                    + (estimate.lowerBounds() > 0
+                            ? " or more"
+                            : " to " + Amounts.text(quantity, estimate.high())));
         }
         if (Double.isInfinite(estimate.mean())) {
             remarks.add(inRuns(estimate.lowerBounds(), estimate.measured()));
-        } else if (estimate.measured() > 0 && estimate.measured() < estimate.tally().ended()) {
+        } else if (estimate.measured() > 0
+                && estimate.measured() < estimate.tally().ended()) {
             remarks.add(inRuns(estimate.measured(), estimate.tally().ended()));
         }
-        return remarks.isEmpty() ? mean : new Cell(mean.text() + " (" + String.join(", ", remarks) + ")", mean.harm());
+        return remarks.isEmpty()
+                ? mean
+                : new Cell(mean.text() + " (" + String.join(", ", remarks) + ")", mean.harm());
     }
 }

@@ -1,15 +1,12 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.SelectedMeasure;
-
 import dev.anachron.check.words.MeasureWords;
-
-import java.util.regex.Pattern;
-
 import dev.anachron.sweep.Quantity;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Noun phrases for what a sweep varies and measures. The first pattern that matches a key decides. */
 public final class SweepLabels {
@@ -27,11 +24,12 @@ public final class SweepLabels {
             Map.entry("faults ([^ ]+) for", "length of fault $1"),
             Map.entry("faults ([^ ]+) at", "start of fault $1"),
             Map.entry("faults ([^ ]+) delay by", "delay of fault $1"),
- Map.entry("faults ([^ ]+) (.+)", "$2 of fault $1"),
+            Map.entry("faults ([^ ]+) (.+)", "$2 of fault $1"),
             Map.entry("script ([^ ]+) at", "time of step $1"),
             Map.entry("measure from", "start of the measurement"));
 
-    private static final Pattern MAXIMA = Pattern.compile(".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
+    private static final Pattern MAXIMA = Pattern.compile(
+            ".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
 
     private SweepLabels() {}
 
@@ -49,8 +47,11 @@ public final class SweepLabels {
     /** @param authors the author's own words, by the names of measures */
     public static String ofQuantity(String name, Map<String, String> authors) {
         String whole = SelectedMeasure.wholeOf(name);
-        String usual = Quantity.of(name).isChance() ? "chance of breaking " + whole : MeasureWords.of(whole).noun();
+        String usual = Quantity.of(name).isChance()
+                ? "chance of breaking " + whole
+                : MeasureWords.of(whole).noun();
         return (MAXIMA.matcher(whole).matches() ? "mean of each run's " : "")
-                + authors.getOrDefault(name, authors.getOrDefault(whole, usual)) + SelectedMeasure.suffix(name);
+                + authors.getOrDefault(name, authors.getOrDefault(whole, usual))
+                + SelectedMeasure.suffix(name);
     }
 }

@@ -1,42 +1,30 @@
 package dev.anachron.answer;
 
-import dev.anachron.base.Digits;
-
-import java.util.HashMap;
-
-import java.util.ArrayList;
-
-import java.util.Comparator;
-
-import java.util.Map;
-
-import java.util.Objects;
-
-import dev.anachron.sweep.TableNumbers;
-
-import dev.anachron.check.SelectedMeasure;
-
-import dev.anachron.check.FailureCount;
-
-import java.util.stream.Stream;
-
-import java.util.List;
-
-import java.util.Optional;
-
-import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Curve;
-import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
+import dev.anachron.base.Digits;
+import dev.anachron.check.FailureCount;
+import dev.anachron.check.SelectedMeasure;
+import dev.anachron.sweep.Curve;
+import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Factor;
+import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.TableNumbers;
+import dev.anachron.sweep.Tally;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The table of a run, with the means of a sweep: a row for each setting. */
 public final class SweepTable {
-    private static final List<String> HEADINGS = List.of("read median", "read p99", "write median", "write p99", "stale", "oldest");
+    private static final List<String> HEADINGS =
+            List.of("read median", "read p99", "write median", "write p99", "stale", "oldest");
 
     private final Summary summary;
 
@@ -51,9 +39,14 @@ public final class SweepTable {
         Curve answer = summary.curves().answer();
         Map<Estimate, Integer> indexes = new HashMap<>();
         answer.estimates().forEach(one -> indexes.put(one, indexes.size()));
-        this.order = answer.lines().values().stream().flatMap(List::stream).map(one -> Objects.requireNonNull(indexes.get(one))).toList();
+        this.order = answer.lines().values().stream()
+                .flatMap(List::stream)
+                .map(one -> Objects.requireNonNull(indexes.get(one)))
+                .toList();
         this.factors = summary.variables().factors().stream()
-                .sorted(Comparator.comparing(one -> summary.variables().axis().equals(Optional.of(one)))).toList();
+                .sorted(Comparator.comparing(
+                        one -> summary.variables().axis().equals(Optional.of(one))))
+                .toList();
     }
 
     /**
@@ -74,14 +67,24 @@ public final class SweepTable {
         columns.addPromises(promises);
         new SweepWindows(columns.tallies()).addTo(numbers, notes);
         sweep.fewSamples().ifPresent(notes::add);
- if (summary.tallies().stream().anyMatch(SweepTable::hidesOutage)) { notes.add("Few requests meet an outage, so a p99 can hide it."); }
-        List<Table> parts = List.of(asked.table(), sweep.requests(), numbers.table(), promises.table());
+        if (summary.tallies().stream().anyMatch(SweepTable::hidesOutage)) {
+            notes.add("Few requests meet an outage, so a p99 can hide it.");
+        }
+        List<Table> parts =
+                List.of(asked.table(), sweep.requests(), numbers.table(), promises.table());
         int rows = parts.stream().mapToInt(part -> part.rows().size()).max().orElse(0);
         if (rows > most) {
-            notes.add(0, "Only the first " + most + " of " + Digits.grouped(rows) + " rows are shown; " + rest + ".");
+            notes.add(
+                    0,
+                    "Only the first " + most + " of " + Digits.grouped(rows) + " rows are shown; "
+                            + rest + ".");
         }
-        return new RunTable(parts.stream().map(part -> part.firstRows(most)).toList(), notes,
-                new RunTable.Common(Stream.of(asked, promises, numbers).flatMap(one -> one.common("settings").lines().stream()).toList()));
+        return new RunTable(
+                parts.stream().map(part -> part.firstRows(most)).toList(),
+                notes,
+                new RunTable.Common(Stream.of(asked, promises, numbers)
+                        .flatMap(one -> one.common("settings").lines().stream())
+                        .toList()));
     }
 
     private OutcomeTable outcomes() {
@@ -89,20 +92,29 @@ public final class SweepTable {
     }
 
     private List<Column> nameColumns() {
-        return withVariant("variant", factors.stream().map(Factor::words)).map(Column::words).toList();
+        return withVariant("variant", factors.stream().map(Factor::words))
+                .map(Column::words)
+                .toList();
     }
 
     private List<Cell> names(int setting) {
         Tally tally = summary.tallies().get(setting);
-        return withVariant(tally.cell().variant(), factors.stream().map(one -> one.value(tally.cell()))).map(Cell::of).toList();
+        return withVariant(
+                        tally.cell().variant(),
+                        factors.stream().map(one -> one.value(tally.cell())))
+                .map(Cell::of)
+                .toList();
     }
 
     private Stream<String> withVariant(String variant, Stream<String> others) {
-        return summary.curves().answer().hasVariants() ? Stream.concat(Stream.of(variant), others) : others;
+        return summary.curves().answer().hasVariants()
+                ? Stream.concat(Stream.of(variant), others)
+                : others;
     }
 
     private Table requests() {
-        boolean failures = summary.tallies().stream().anyMatch(tally -> failures(tally, "").failed() > 0);
+        boolean failures =
+                summary.tallies().stream().anyMatch(tally -> failures(tally, "").failed() > 0);
         List<Column> columns = new ArrayList<>(nameColumns());
         columns.addAll(List.of(Column.words("clients"), Column.number("answered")));
         HEADINGS.forEach(heading -> columns.add(Column.number(heading)));
@@ -111,11 +123,19 @@ public final class SweepTable {
             Tally tally = summary.tallies().get(setting);
             for (String clients : tally.clients()) {
                 List<Cell> numbers = TableNumbers.OF_CLIENTS.stream()
-                        .map(name -> ofRequests(summary.curves().ofTable(name, clients).estimates().get(setting))).toList();
+                        .map(name -> ofRequests(summary.curves()
+                                .ofTable(name, clients)
+                                .estimates()
+                                .get(setting)))
+                        .toList();
                 if (!numbers.stream().allMatch(Cell.EMPTY::equals)) {
                     List<Cell> row = new ArrayList<>(names(setting));
                     row.add(Cell.of(clients));
-                    row.add(failures ? Cell.of(SweepColumns.percent(1 - failures(tally, clients).share())) : Cell.EMPTY);
+                    row.add(
+                            failures
+                                    ? Cell.of(SweepColumns.percent(
+                                            1 - failures(tally, clients).share()))
+                                    : Cell.EMPTY);
                     row.addAll(numbers);
                     rows.add(row);
                 }
@@ -130,21 +150,27 @@ public final class SweepTable {
 
     /** As in a run, reads that were never stale have no oldest one. */
     private static Cell ofRequests(Estimate estimate) {
-        boolean noAge = SelectedMeasure.wholeOf(estimate.quantity().name()).equals("staleness.max") && estimate.mean() == 0;
+        boolean noAge = SelectedMeasure.wholeOf(estimate.quantity().name()).equals("staleness.max")
+                && estimate.mean() == 0;
         return noAge || estimate.measured() == 0 ? Cell.EMPTY : SweepColumns.mean(estimate);
     }
 
     private Optional<String> fewSamples() {
         return summary.tallies().stream()
-                .flatMap(tally -> tally.clients().stream().flatMap(clients -> Stream.of(true, false)
-                        .map(reads -> tally.failures(reads, clients).all()).filter(sent -> sent > 0 && sent < 100 * tally.ended())))
+                .flatMap(tally -> tally.clients().stream()
+                        .flatMap(clients -> Stream.of(true, false)
+                                .map(reads -> tally.failures(reads, clients).all())
+                                .filter(sent -> sent > 0 && sent < 100 * tally.ended())))
                 .findFirst()
-                .map(few -> "In a run with under 100 reads or writes, their p99 is the slowest one.");
+                .map(few ->
+                        "In a run with under 100 reads or writes, their p99 is the slowest one.");
     }
 
     private static boolean hidesOutage(Tally tally) {
-        return tally.mean("unavailable-for") > 0 && tally.clients().stream()
-                .flatMap(clients -> Stream.of("latency.read.p99", "latency.write.p99").map(name -> TableNumbers.selected(name, clients)))
-                .noneMatch(p99 -> 4 * tally.tableMean(p99) > tally.mean("unavailable-for"));
+        return tally.mean("unavailable-for") > 0
+                && tally.clients().stream()
+                        .flatMap(clients -> Stream.of("latency.read.p99", "latency.write.p99")
+                                .map(name -> TableNumbers.selected(name, clients)))
+                        .noneMatch(p99 -> 4 * tally.tableMean(p99) > tally.mean("unavailable-for"));
     }
 }

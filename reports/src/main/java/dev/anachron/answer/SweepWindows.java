@@ -1,40 +1,33 @@
 package dev.anachron.answer;
 
-import dev.anachron.report.LoadNotices;
-
-import dev.anachron.base.SimTime;
-
-import java.util.stream.Stream;
-
-import java.util.stream.Collectors;
-
-import java.util.ArrayList;
-
-import dev.anachron.sweep.TableNumbers;
-
-import java.util.function.Function;
-
-import java.util.List;
-
-import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Curve;
-import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
+import dev.anachron.base.SimTime;
+import dev.anachron.report.LoadNotices;
+import dev.anachron.sweep.TableNumbers;
+import dev.anachron.sweep.Tally;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** States the measuring window and the deadline of a sweep: in a note if all settings share them, and otherwise in each row. */
 record SweepWindows(List<Tally> tallies) {
     void addTo(OutcomeTable table, List<String> notes) {
-        List<Tally> known = tallies.stream().filter(one -> !Double.isNaN(one.tableMean(TableNumbers.LONGEST_DEADLINE))).toList();
+        List<Tally> known = tallies.stream()
+                .filter(one -> !Double.isNaN(one.tableMean(TableNumbers.LONGEST_DEADLINE)))
+                .toList();
         if (known.isEmpty()) {
             return;
         }
         List<String> shared = new ArrayList<>();
-        if (known.stream().map(one -> List.of(sentence(one), nanos(one, TableNumbers.UNTIL))).distinct().count() == 1) {
+        if (known.stream()
+                        .map(one -> List.of(sentence(one), nanos(one, TableNumbers.UNTIL)))
+                        .distinct()
+                        .count()
+                == 1) {
             shared.add(sentence(known.get(0)));
         } else {
             add(table, "measured", SweepWindows::window);
@@ -42,24 +35,34 @@ record SweepWindows(List<Tally> tallies) {
                 shared.add("A later start leaves out the first election.");
             }
         }
-        boolean oneDeadline = known.stream().map(SweepWindows::deadline).distinct().count() == 1;
+        boolean oneDeadline =
+                known.stream().map(SweepWindows::deadline).distinct().count() == 1;
         if (!oneDeadline) {
             add(table, "deadline", SweepWindows::deadline);
         }
-        shared.add(LoadNotices.outageRule(oneDeadline ? deadline(known.get(0)) : "until its deadline"));
+        shared.add(LoadNotices.outageRule(
+                oneDeadline ? deadline(known.get(0)) : "until its deadline"));
         notes.add(String.join(" ", shared));
     }
 
     private void add(OutcomeTable table, String heading, Function<Tally, String> text) {
-        table.add(Column.number(heading), tallies.stream().map(one -> Cell.of(one.ended() == 0 ? "" : text.apply(one))).toList());
+        table.add(
+                Column.number(heading),
+                tallies.stream()
+                        .map(one -> Cell.of(one.ended() == 0 ? "" : text.apply(one)))
+                        .toList());
     }
 
     private static String sentence(Tally tally) {
         long counting = tally.ended() - afterElection(tally);
         return afterElection(tally) == 0
                 ? "Measured from " + window(tally) + "."
-                : LoadNotices.afterElection(nanos(tally, TableNumbers.FROM), nanos(tally, TableNumbers.UNTIL))
-                        + (counting == 0 ? "" : " The start counts " + SweepColumns.inRuns(counting, tally.ended()) + ".");
+                : LoadNotices.afterElection(
+                                nanos(tally, TableNumbers.FROM), nanos(tally, TableNumbers.UNTIL))
+                        + (counting == 0
+                                ? ""
+                                : " The start counts "
+                                        + SweepColumns.inRuns(counting, tally.ended()) + ".");
     }
 
     /** The number of runs that leave out their first election. */
@@ -68,12 +71,15 @@ record SweepWindows(List<Tally> tallies) {
     }
 
     private static String window(Tally tally) {
-        return SimTime.length(nanos(tally, TableNumbers.FROM)) + " to " + SimTime.length(nanos(tally, TableNumbers.UNTIL));
+        return SimTime.length(nanos(tally, TableNumbers.FROM)) + " to "
+                + SimTime.length(nanos(tally, TableNumbers.UNTIL));
     }
 
     private static String deadline(Tally tally) {
         return Stream.of(TableNumbers.SHORTEST_DEADLINE, TableNumbers.LONGEST_DEADLINE)
-                .map(name -> SimTime.length(nanos(tally, name))).distinct().collect(Collectors.joining(" to "));
+                .map(name -> SimTime.length(nanos(tally, name)))
+                .distinct()
+                .collect(Collectors.joining(" to "));
     }
 
     private static long nanos(Tally tally, String name) {

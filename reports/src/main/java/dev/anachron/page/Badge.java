@@ -1,10 +1,9 @@
 package dev.anachron.page;
 
-import dev.anachron.report.Findings;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.register.ReadsOfRegisters;
+import dev.anachron.report.Findings;
 import dev.anachron.report.SearchOutcome;
 
 /**
@@ -29,7 +28,11 @@ public record Badge(String style, String glyph, String word) {
 
     public static Badge of(Status status) {
         String word = Findings.word(status);
- return switch (status) { case VALID -> good(word); case UNKNOWN -> open(word); case INVALID -> bad(word); };
+        return switch (status) {
+            case VALID -> good(word);
+            case UNKNOWN -> open(word);
+            case INVALID -> bad(word);
+        };
     }
 
     static Badge of(SearchOutcome outcome) {

@@ -1,44 +1,36 @@
 package dev.anachron.page;
 
-import dev.anachron.answer.SweepTable;
-
-import java.util.Optional;
-
-import dev.anachron.picture.figure.FigureGrid;
-
-import java.util.LinkedHashMap;
-
-import dev.anachron.picture.view.sweep.SweepOverview;
-
 import dev.anachron.answer.RunTable;
-
-import dev.anachron.sweep.Estimate;
-
+import dev.anachron.answer.SweepAnswer;
+import dev.anachron.answer.SweepTable;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
-import dev.anachron.check.Checkers;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.FigureGrid;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.sweep.SweepCharts;
+import dev.anachron.picture.view.sweep.SweepOverview;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Curve;
+import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Summary;
-import dev.anachron.answer.SweepAnswer;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Tally.ExpectationResult;
 import dev.anachron.sweep.Tally.Example;
+import dev.anachron.sweep.Tally.ExpectationResult;
 import dev.anachron.sweep.Tally.Seeds;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -74,7 +66,7 @@ public record SweepView(
 
     private static final int ROWS_AT_MOST = 500;
 
- /** Further differences are only in the summary. */
+    /** Further differences are only in the summary. */
     private static final int PAIRS_AT_MOST = 200;
 
     /** A promise with the frequency of its violations in each cell. */
@@ -165,7 +157,9 @@ public record SweepView(
     }
 
     public String question() {
-        return summary.variables().question().isEmpty() ? title() : summary.variables().question();
+        return summary.variables().question().isEmpty()
+                ? title()
+                : summary.variables().question();
     }
 
     public SweepAnswer answer() {
@@ -178,7 +172,9 @@ public record SweepView(
 
     /** The median run of each setting, or one that broke the promise. */
     public List<Estimate> typicalRuns() {
-        return summary.curves().answer().estimates().stream().limit(ROWS_AT_MOST).toList();
+        return summary.curves().answer().estimates().stream()
+                .limit(ROWS_AT_MOST)
+                .toList();
     }
 
     /** Draws the overview and the curves that the scenario asks for, the main picture first. */
@@ -190,8 +186,12 @@ public record SweepView(
             curves.clear();
         }
         List<Drawn> all = new ArrayList<>(drawn(curves));
-        overview.ifPresent(grid -> all.add(overviewFirst ? 0 : all.size(), new Drawn("Overview",
-                Svg.render(grid.drawing(SweepCharts.source(summary)), "overview"), Svg.render(grid.stacked(), "narrow-overview"))));
+        overview.ifPresent(grid -> all.add(
+                overviewFirst ? 0 : all.size(),
+                new Drawn(
+                        "Overview",
+                        Svg.render(grid.drawing(SweepCharts.source(summary)), "overview"),
+                        Svg.render(grid.stacked(), "narrow-overview"))));
         return all;
     }
 
@@ -220,7 +220,6 @@ public record SweepView(
     public String title() {
         return summary.design().scenario() + " over " + Counts.of(summary.seeds(), "seed");
     }
-
 
     public String runs() {
         return Counts.of(summary.runs(), "run");

@@ -1,7 +1,5 @@
 package dev.anachron.report;
 
-import java.util.stream.IntStream;
-
 import dev.anachron.base.Command;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
@@ -10,6 +8,7 @@ import dev.anachron.workload.username.UsernameWorkload;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +89,10 @@ public record Harm(String subject) {
 
     /** The place of a promise among all kinds of harm. */
     static int rank(String promise) {
-        return IntStream.range(0, ORDER.size()).filter(i -> MeasureWords.toldBy(ORDER.get(i)).equals(promise)).findFirst().orElse(ORDER.size());
+        return IntStream.range(0, ORDER.size())
+                .filter(i -> MeasureWords.toldBy(ORDER.get(i)).equals(promise))
+                .findFirst()
+                .orElse(ORDER.size());
     }
 
     private static boolean happened(Judged judged, String subject) {

@@ -95,20 +95,24 @@ public final class LoadNotices {
                                 one.run().simulatedNanos()))
                         : window(one)
                                 .map(time -> "Measured " + time
-                                        + "; promises are judged on the whole run.").or(() -> wholeRun(one)));
+                                        + "; promises are judged on the whole run.")
+                                .or(() -> wholeRun(one)));
     }
 
     /** Says what a reader would not expect of numbers that cover the whole run. */
     private static Optional<String> wholeRun(Judged judged) {
         if (!(Findings.number(judged, "availability") < 1)) {
             return Optional.empty();
-        } else if (judged.variant().setup().clients().stream().allMatch(one -> one.workload() == null)) {
+        } else if (judged.variant().setup().clients().stream()
+                .allMatch(one -> one.workload() == null)) {
             return Optional.of("Each step counts for about a second.");
         }
         long firstCallNanos = judged.run().history().operations().get(0).invokedNanos();
-        return judged.dossier().timeline().leaderships().stream().limit(1)
+        return judged.dossier().timeline().leaderships().stream()
+                .limit(1)
                 .filter(first -> first.fromNanos() - firstCallNanos > Deadline.LEAST_NANOS / 2)
-                .findFirst().map(first -> "The wait for a first leader counts.");
+                .findFirst()
+                .map(first -> "The wait for a first leader counts.");
     }
 
     /** Variants differ a little in their first elections, so the time is told only if it is a notable part of the run. */

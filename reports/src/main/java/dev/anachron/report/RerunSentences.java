@@ -1,7 +1,6 @@
 package dev.anachron.report;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
@@ -17,7 +16,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 

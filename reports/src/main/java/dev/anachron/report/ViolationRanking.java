@@ -38,9 +38,7 @@ final class ViolationRanking {
     private static List<Finding> ranked(Judged judged, String subject, List<Finding> limits) {
         List<Harm> harm = Harm.of(judged);
         List<String> gravestFirst = harm.stream().map(Harm::promise).toList();
-        return Stream.concat(
-                        judged.findings().stream().filter(Findings::isProven),
-                        limits.stream())
+        return Stream.concat(judged.findings().stream().filter(Findings::isProven), limits.stream())
                 .sorted(Comparator.comparing((Finding one) -> reason(one, judged, subject, harm))
                         .thenComparing(one -> !one.checker().equals(MeasureWords.toldBy(subject)))
                         .thenComparing(one -> !gravestFirst.contains(one.checker()))

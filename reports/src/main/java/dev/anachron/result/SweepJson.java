@@ -1,7 +1,6 @@
 package dev.anachron.result;
 
-import dev.anachron.sweep.TableNumbers;
-
+import dev.anachron.answer.SweepAnswer;
 import dev.anachron.base.Digits;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.SelectedMeasure;
@@ -25,7 +24,7 @@ import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Story;
 import dev.anachron.sweep.Summary;
-import dev.anachron.answer.SweepAnswer;
+import dev.anachron.sweep.TableNumbers;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.ExpectationResult;
 import dev.anachron.sweep.Tally.Seeds;
@@ -107,8 +106,11 @@ public final class SweepJson {
                             .put("text", one.text())
                             .put("onlyIfAll", one.onlyIfAll()));
         }
-        if (!ran.table().equals(TableNumbers.NONE)) { put(node.putObject("table"), ran.table()); }
- JsonArray unmet = node.putArray("unmet"); for (Unmet one : ran.unmet()) {
+        if (!ran.table().equals(TableNumbers.NONE)) {
+            put(node.putObject("table"), ran.table());
+        }
+        JsonArray unmet = node.putArray("unmet");
+        for (Unmet one : ran.unmet()) {
             JsonObject expectation = unmet.addObject();
             expectation.put("expect", one.expect());
             expectation.put("measured", one.measured());
@@ -155,7 +157,7 @@ public final class SweepJson {
 
     private static Ran ran(JsonNode node) {
         SortedMap<String, Double> measures = numbers(node.required("measures"));
- JsonNode table = node.path("table");
+        JsonNode table = node.path("table");
         SortedMap<String, Latencies> latencies = new TreeMap<>();
         node.path("latencies")
                 .properties()
@@ -201,7 +203,11 @@ public final class SweepJson {
                 latencies,
                 caveats,
                 new RunMarks(texts(node.path("atLeast")), failures),
- new TableNumbers(texts(table.path("clients")), numbers(table.path("numbers")), texts(table.path("atLeast")), texts(table.path("broke"))));
+                new TableNumbers(
+                        texts(table.path("clients")),
+                        numbers(table.path("numbers")),
+                        texts(table.path("atLeast")),
+                        texts(table.path("broke"))));
     }
 
     private static SortedMap<String, Double> numbers(JsonNode object) {

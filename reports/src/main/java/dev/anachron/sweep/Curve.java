@@ -50,7 +50,6 @@ public record Curve(Variables variables, Quantity quantity, List<Estimate> estim
                 .collect(Collectors.joining(", "));
     }
 
-
     /** The means that can be drawn. */
     public DoubleSummaryStatistics means() {
         return estimates.stream()

@@ -1,20 +1,15 @@
 package dev.anachron.sweep;
 
-import java.util.Objects;
-
+import dev.anachron.check.measure.Waits;
 import dev.anachron.report.BrokenPromises;
 
-import java.util.LinkedHashMap;
-
-import java.util.function.Function;
-
-import java.util.Map;
-
-import dev.anachron.check.measure.Waits;
-
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -25,7 +20,12 @@ import java.util.stream.Stream;
  * @param latency that of the answer if it is a latency, and otherwise a median
  * @param all by their names, with those of the table
  */
-public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve staleness, Map<String, Curve> all) {
+public record Curves(
+        List<Curve> asked,
+        Curve latency,
+        Curve throughput,
+        Curve staleness,
+        Map<String, Curve> all) {
     /** A typical run is chosen among this many. */
     private static final int CANDIDATES = 1000;
 
@@ -45,11 +45,23 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
                 .distinct()
                 .toList();
         String latency = asked.stream().filter(Waits::isLatency).findFirst().orElse(median);
-        String staleness = asked.stream().filter(one -> one.startsWith("stale")).findFirst().orElse("stale-share");
+        String staleness = asked.stream()
+                .filter(one -> one.startsWith("stale"))
+                .findFirst()
+                .orElse("stale-share");
         Map<String, Curve> all = new LinkedHashMap<>();
-        Function<String, Curve> curve = name -> all.computeIfAbsent(name, unused -> new Curve(variables, variables.quantity(name), new ArrayList<>()));
-        Stream.concat(TableNumbers.OF_SETTINGS.stream(), tallies.stream().flatMap(one -> TableNumbers.ofClients(one.clients()))).forEach(name -> all.put(name, curve.apply(name)));
-        Curves curves = new Curves(asked.stream().map(curve).toList(), curve.apply(latency), curve.apply("throughput"), curve.apply(staleness), all);
+        Function<String, Curve> curve = name -> all.computeIfAbsent(
+                name, unused -> new Curve(variables, variables.quantity(name), new ArrayList<>()));
+        Stream.concat(
+                        TableNumbers.OF_SETTINGS.stream(),
+                        tallies.stream().flatMap(one -> TableNumbers.ofClients(one.clients())))
+                .forEach(name -> all.put(name, curve.apply(name)));
+        Curves curves = new Curves(
+                asked.stream().map(curve).toList(),
+                curve.apply(latency),
+                curve.apply("throughput"),
+                curve.apply(staleness),
+                all);
         tallies.forEach(tally -> add(tally, runs, List.copyOf(all.values())));
         return curves;
     }
@@ -65,7 +77,9 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
                         tallies.stream()
                                 .flatMap(one -> one.cell().expectations().stream())
                                 .map(one -> one.written().subject()),
-                        tallies.stream().flatMap(one -> one.mainlyBroken().keySet().stream()).sorted(BrokenPromises.gravestFirst()))
+                        tallies.stream()
+                                .flatMap(one -> one.mainlyBroken().keySet().stream())
+                                .sorted(BrokenPromises.gravestFirst()))
                 .findFirst();
     }
 
@@ -73,14 +87,16 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
         List<DoubleStream.Builder> values =
                 curves.stream().map(one -> DoubleStream.builder()).toList();
         long[] lowerBounds = new long[curves.size()];
- List<String> replays = new ArrayList<>();
+        List<String> replays = new ArrayList<>();
         try (Stream<RunLine> lines = runs.of(tally.cell())) {
             lines.forEach(line -> {
                 for (int i = 0; i < curves.size(); i++) {
                     if (line.ending() instanceof RunLine.Ran ran) {
- values.get(i).add(curves.get(i).quantity().in(ran, tally));
- lowerBounds[i] += curves.get(i).quantity().isLowerBoundIn(ran) ? 1 : 0;
- } else { values.get(i).add(Double.NaN); }
+                        values.get(i).add(curves.get(i).quantity().in(ran, tally));
+                        lowerBounds[i] += curves.get(i).quantity().isLowerBoundIn(ran) ? 1 : 0;
+                    } else {
+                        values.get(i).add(Double.NaN);
+                    }
                 }
                 if (replays.size() < CANDIDATES) {
                     replays.add(line.replay());
@@ -93,7 +109,9 @@ public record Curves(List<Curve> asked, Curve latency, Curve throughput, Curve s
                     .add(new Estimate(
                             curves.get(i).quantity(),
                             tally,
-                            values.get(i).build().toArray(), lowerBounds[i], replays));
+                            values.get(i).build().toArray(),
+                            lowerBounds[i],
+                            replays));
         }
     }
 }

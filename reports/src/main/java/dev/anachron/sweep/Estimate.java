@@ -1,20 +1,15 @@
 package dev.anachron.sweep;
 
-import dev.anachron.base.Counts;
-import dev.anachron.base.Digits;
 import dev.anachron.check.FailureCount;
-import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** A quantity in one cell: its mean over the seeds with a 95 % interval, Student's for measures and Wilson's for chances. */
 public final class Estimate {
-    
 
     private final Quantity quantity;
     private final Tally tally;
@@ -33,7 +28,12 @@ public final class Estimate {
      * @param lowerBounds the number of values that are lower bounds
      * @param replays the commands of the first runs
      */
-    Estimate(Quantity quantity, Tally tally, double[] values, long lowerBounds, List<String> replays) {
+    Estimate(
+            Quantity quantity,
+            Tally tally,
+            double[] values,
+            long lowerBounds,
+            List<String> replays) {
         this.quantity = quantity;
         this.tally = tally;
         this.lowerBounds = lowerBounds;
@@ -117,17 +117,11 @@ public final class Estimate {
         return typical;
     }
 
-
-
     /** The mean with its marks. It is a lower bound if the value of any run is one. */
     public Measurement result() {
         FailureCount failures = tally.failures(quantity);
- // The time until a refusal is no latency.
- boolean dead = failures.areAll() && quantity.latency().isPresent();
- return new Measurement(dead ? Double.NaN : mean(), lowerBounds > 0, failures);
+        // The time until a refusal is no latency.
+        boolean dead = failures.areAll() && quantity.latency().isPresent();
+        return new Measurement(dead ? Double.NaN : mean(), lowerBounds > 0, failures);
     }
-
-
-
-
 }

@@ -41,5 +41,4 @@ public final class Moments {
     private double standardError() {
         return deviation() / Math.sqrt((double) count);
     }
-
 }

@@ -1,14 +1,9 @@
 package dev.anachron.sweep;
 
-import dev.anachron.base.Digits;
 import dev.anachron.check.Measure;
-import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Limits;
-import dev.anachron.report.LoadNotices;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param label its name in tables and on axes
  */
 public record Quantity(String name, @Nullable Measure measure, String label) {
-    
 
     /** A percentile "of reads" counts those without an answer, whichever measure was named. */
     public static Quantity of(String name) {
@@ -42,8 +36,6 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return OperationLatency.named(name);
     }
 
-
-
     public boolean countsFailures() {
         return measure != null && measure.countsFailures();
     }
@@ -56,8 +48,6 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return measure == null;
     }
 
-
-
     public String unit() {
         return measure == null || measure.most() == 1 ? "%" : measure.unit();
     }
@@ -65,9 +55,12 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
     /** Gives the run's value in {@link #unit}; NaN if the run does not tell. The first releases measured only answered requests. */
     double in(RunLine.Ran run, Tally cell) {
         if (measure == null) {
-            return run.violated().contains(name) ? 100 : run.undecided().contains(name) || !cell.tested(name) ? Double.NaN : 0;
+            return run.violated().contains(name)
+                    ? 100
+                    : run.undecided().contains(name) || !cell.tested(name) ? Double.NaN : 0;
         }
-        double measured = run.measures().getOrDefault(measure.name(), run.measures().getOrDefault(name, Double.NaN));
+        double measured = run.measures()
+                .getOrDefault(measure.name(), run.measures().getOrDefault(name, Double.NaN));
         if (Double.isInfinite(measured)) {
             measured = run.measures().getOrDefault(name, measured);
         }
@@ -75,9 +68,9 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
     }
 
     boolean isLowerBoundIn(RunLine.Ran run) {
-        return measure != null && (run.table().atLeast().contains(name) || run.marks().atLeast().contains(measure.name())
-                || run.measures().getOrDefault(measure.name(), 0.0).isInfinite());
+        return measure != null
+                && (run.table().atLeast().contains(name)
+                        || run.marks().atLeast().contains(measure.name())
+                        || run.measures().getOrDefault(measure.name(), 0.0).isInfinite());
     }
-
-
 }

@@ -55,7 +55,8 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
             List<String> held,
             SortedMap<String, Latencies> latencies,
             List<Caveat> caveats,
-            RunMarks marks, TableNumbers table)
+            RunMarks marks,
+            TableNumbers table)
             implements Ending {
         public Ran {
             violated = List.copyOf(violated);

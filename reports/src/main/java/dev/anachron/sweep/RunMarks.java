@@ -1,7 +1,5 @@
 package dev.anachron.sweep;
 
-import java.util.stream.Stream;
-
 import dev.anachron.check.Dossier;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measurement;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a run of a sweep keeps beside its numbers, so that each is a {@link Measurement} again.
@@ -23,12 +22,15 @@ public record RunMarks(List<String> atLeast, SortedMap<String, FailureCount> fai
         implements Serializable {
     public static final RunMarks NONE = new RunMarks(List.of(), new TreeMap<>());
 
-    public static RunMarks of(SortedMap<String, Measurement> measures, List<String> rows, Dossier run) {
+    public static RunMarks of(
+            SortedMap<String, Measurement> measures, List<String> rows, Dossier run) {
         SortedMap<String, FailureCount> failures = new TreeMap<>();
-        Stream.concat(measures.keySet().stream().map(SelectedMeasure::clientsOf), rows.stream()).distinct().forEach(clients -> {
-            failures.put(key(true, clients), FailureCount.of(run, true, clients));
-            failures.put(key(false, clients), FailureCount.of(run, false, clients));
-        });
+        Stream.concat(measures.keySet().stream().map(SelectedMeasure::clientsOf), rows.stream())
+                .distinct()
+                .forEach(clients -> {
+                    failures.put(key(true, clients), FailureCount.of(run, true, clients));
+                    failures.put(key(false, clients), FailureCount.of(run, false, clients));
+                });
         return new RunMarks(
                 measures.entrySet().stream()
                         .filter(one -> one.getValue().atLeast())

@@ -19,7 +19,7 @@ public final class Spread {
 
     private final Moments moments = new Moments();
     private long endless;
- private boolean whole = true;
+    private boolean whole = true;
     private double least = Double.POSITIVE_INFINITY;
     private double most = Double.NEGATIVE_INFINITY;
 
@@ -30,7 +30,7 @@ public final class Spread {
             return;
         }
         moments.add(number);
- whole &= number == Math.rint(number);
+        whole &= number == Math.rint(number);
         least = Math.min(least, number);
         most = Math.max(most, number);
         long units = Math.round(Math.max(0, number) * UNITS_IN_ONE);
@@ -83,7 +83,7 @@ public final class Spread {
             left -= bucket.getValue();
             if (left <= 0) {
                 double top = bucket.getKey() / UNITS_IN_ONE;
- return Math.max(least, Math.min(most, whole ? Math.floor(top) : top));
+                return Math.max(least, Math.min(most, whole ? Math.floor(top) : top));
             }
         }
         return most;

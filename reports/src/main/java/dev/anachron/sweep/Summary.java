@@ -1,13 +1,11 @@
 package dev.anachron.sweep;
 
-import dev.anachron.check.Measure;
 import dev.anachron.report.SearchOutcome;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -28,7 +26,6 @@ public record Summary(
         List<Paired> pairs,
         List<Paired> steps,
         Curves curves) {
-    
 
     public Summary {
         tallies = List.copyOf(tallies);
@@ -72,9 +69,6 @@ public record Summary(
     public Variables variables() {
         return curves.answer().variables();
     }
-
-
-
 
     public long runs() {
         return tallies.stream().mapToLong(Tally::runs).sum();

@@ -1,38 +1,22 @@
 package dev.anachron.sweep;
 
-import dev.anachron.check.measure.ShownLatency;
-
-import dev.anachron.base.SimTime;
-
 import dev.anachron.base.Measuring;
-
-import java.util.ArrayList;
-
 import dev.anachron.base.NodeId;
-
-import java.util.TreeMap;
-
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.Elections;
-
-import dev.anachron.report.GroupNumbers;
-
+import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.BrokenPromises;
-
-import java.io.Serializable;
-
+import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 
-import java.util.stream.Stream;
-
-import dev.anachron.check.Dossier;
-
-import java.util.SortedMap;
-
+import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
-
-import dev.anachron.check.measure.Deadline;
-
-import dev.anachron.check.Measurement;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a run contributes to the table of its sweep, beside its measures.
@@ -42,15 +26,28 @@ import dev.anachron.check.Measurement;
  * @param atLeast those of these numbers that are lower bounds
  * @param broke the promises that the table of the run names as broken, the main one first
  */
-public record TableNumbers(List<String> clients, SortedMap<String, Double> numbers, List<String> atLeast, List<String> broke) implements Serializable {
+public record TableNumbers(
+        List<String> clients,
+        SortedMap<String, Double> numbers,
+        List<String> atLeast,
+        List<String> broke)
+        implements Serializable {
     /** The sweeps of earlier releases have only their measures. */
-    public static final TableNumbers NONE = new TableNumbers(List.of(), new TreeMap<>(), List.of(), List.of());
+    public static final TableNumbers NONE =
+            new TableNumbers(List.of(), new TreeMap<>(), List.of(), List.of());
 
     /** The measures of each row of clients. */
-    public static final List<String> OF_CLIENTS = List.of("latency.read.p50", "latency.read.p99", "latency.write.p50", "latency.write.p99", "stale-share", "staleness.max");
+    public static final List<String> OF_CLIENTS = List.of(
+            "latency.read.p50",
+            "latency.read.p99",
+            "latency.write.p50",
+            "latency.write.p99",
+            "stale-share",
+            "staleness.max");
 
     /** The measures of each setting. */
-    public static final List<String> OF_SETTINGS = List.of("availability", "unavailable-for", "lost-writes", "aborts");
+    public static final List<String> OF_SETTINGS =
+            List.of("availability", "unavailable-for", "lost-writes", "aborts");
 
     // These times are in milliseconds.
     public static final String FROM = "window.from";
@@ -67,12 +64,14 @@ public record TableNumbers(List<String> clients, SortedMap<String, Double> numbe
      * @param asked the measures of the curves
      * @param subject the measure or promise that the question is about
      */
-    public static TableNumbers of(Judged judged, List<String> clients, List<String> asked, String subject) {
+    public static TableNumbers of(
+            Judged judged, List<String> clients, List<String> asked, String subject) {
         Dossier run = judged.dossier();
         SortedMap<String, Double> numbers = measuring(run);
         numbers.put(Elections.LEADER_CHANGES, Elections.leaderChanges(run));
         List<String> atLeast = new ArrayList<>();
-        for (String name : Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {
+        for (String name :
+                Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {
             ShownLatency.of(name, run).map(ShownLatency::value).ifPresent(sample -> {
                 numbers.put(name, sample.millis());
                 if (sample.over()) {
@@ -87,14 +86,17 @@ public record TableNumbers(List<String> clients, SortedMap<String, Double> numbe
         }
         numbers.values().removeIf(number -> number.isNaN());
         numbers.replaceAll((name, number) -> RunLine.Ran.asWritten(number));
-        return new TableNumbers(clients, numbers, atLeast, BrokenPromises.ofRunAbout(subject, judged));
+        return new TableNumbers(
+                clients, numbers, atLeast, BrokenPromises.ofRunAbout(subject, judged));
     }
 
     private static SortedMap<String, Double> measuring(Dossier run) {
         SortedMap<String, Double> numbers = new TreeMap<>();
         Measuring measuring = run.load().measuring();
         numbers.put(FROM, SimTime.toMillis(measuring.window().fromNanos()));
-        numbers.put(UNTIL, SimTime.toMillis(Math.min(run.endNanos(), measuring.window().toNanos())));
+        numbers.put(
+                UNTIL,
+                SimTime.toMillis(Math.min(run.endNanos(), measuring.window().toNanos())));
         numbers.put(AFTER_ELECTION, measuring.window().equals(measuring.givenWindow()) ? 0.0 : 1.0);
         for (NodeId client : run.byClient().keySet()) {
             double millis = SimTime.toMillis(Deadline.nanos(client, run));
@@ -105,7 +107,8 @@ public record TableNumbers(List<String> clients, SortedMap<String, Double> numbe
     }
 
     static Stream<String> ofClients(List<String> clients) {
-        return clients.stream().flatMap(group -> OF_CLIENTS.stream().map(name -> selected(name, group)));
+        return clients.stream()
+                .flatMap(group -> OF_CLIENTS.stream().map(name -> selected(name, group)));
     }
 
     /** The name of a measure for some clients: {@code stale-share@europe}. */

@@ -1,14 +1,9 @@
 package dev.anachron.sweep;
 
-import java.util.Set;
-
-import java.util.LinkedHashSet;
-
-import dev.anachron.report.BrokenPromises;
-
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Caveat;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.NoStorms;
@@ -20,9 +15,11 @@ import dev.anachron.sweep.RunLine.Unmet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -47,7 +44,8 @@ public final class Tally {
     private final Map<Caveat, Long> caveats = new LinkedHashMap<>();
     private final Map<String, FailureCount> failures = new TreeMap<>();
     private final Map<String, Long> lowerBounds = new TreeMap<>();
-    private final SortedMap<String, Seeds> mainlyBroken = new TreeMap<>(BrokenPromises.gravestFirst());
+    private final SortedMap<String, Seeds> mainlyBroken =
+            new TreeMap<>(BrokenPromises.gravestFirst());
     private final Set<String> clients = new LinkedHashSet<>();
     private final Map<String, Moments> ofTable = new TreeMap<>();
     private long overloaded;
@@ -103,9 +101,13 @@ public final class Tally {
         if (run.ending() instanceof Ran ran) {
             ended++;
             held.addAll(ran.held());
- clients.addAll(ran.table().clients());
- ran.table().numbers().forEach((name, number) -> ofTable.computeIfAbsent(name, unused -> new Moments()).add(number));
- mainViolations(ran).forEach(name -> named(mainlyBroken, name).add(run));
+            clients.addAll(ran.table().clients());
+            ran.table()
+                    .numbers()
+                    .forEach(
+                            (name, number) -> ofTable.computeIfAbsent(name, unused -> new Moments())
+                                    .add(number));
+            mainViolations(ran).forEach(name -> named(mainlyBroken, name).add(run));
             ran.marks()
                     .failures()
                     .forEach((kind, one) -> failures.merge(kind, one, FailureCount::plus));
@@ -140,7 +142,12 @@ public final class Tally {
 
     /** The runs of earlier releases did not rank their violations. */
     private static List<String> mainViolations(Ran ran) {
-        return ran.table().broke().isEmpty() ? ran.violated().stream().sorted(BrokenPromises.gravestFirst()).limit(1).toList() : ran.table().broke();
+        return ran.table().broke().isEmpty()
+                ? ran.violated().stream()
+                        .sorted(BrokenPromises.gravestFirst())
+                        .limit(1)
+                        .toList()
+                : ran.table().broke();
     }
 
     /** The promises that the tables of single runs name as broken, the gravest first, with the seeds of these runs. */
@@ -239,8 +246,8 @@ public final class Tally {
                     "request", lost, lost + Math.round(ended * mean("requests.answered")));
         }
         String selected = SelectedMeasure.clientsOf(quantity.name());
- FailureCount reads = failures(true, selected);
- FailureCount writes = failures(false, selected);
+        FailureCount reads = failures(true, selected);
+        FailureCount writes = failures(false, selected);
         Measure measure = quantity.measure();
         return measure == null ? reads.orWorse(writes) : measure.concerning(reads, writes);
     }
@@ -306,7 +313,8 @@ public final class Tally {
      * @param unmet the seeds that do not meet it
      * @param undecided the seeds for which it is undecided
      */
-    public record ExpectationResult(Cell.Expected expected, long runs, Seeds unmet, Seeds undecided) {
+    public record ExpectationResult(
+            Cell.Expected expected, long runs, Seeds unmet, Seeds undecided) {
         /** The number of seeds that meet it. */
         public long met() {
             return runs - unmet.count() - undecided.count();

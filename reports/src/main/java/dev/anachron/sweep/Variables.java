@@ -1,12 +1,8 @@
 package dev.anachron.sweep;
 
-import java.util.function.UnaryOperator;
-
-import dev.anachron.check.SelectedMeasure;
-
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What a sweep varies, and what it measures.

@@ -52,7 +52,7 @@ class WholeFileTest {
     }
 
     @Test
-    void soAreLinksToWhatIsNotThereYet() throws Exception {
+    void linksToMissingFilesAreFollowed() throws Exception {
         Path link = link("link.csv", "a.csv");
         WholeFile.at(link).write(Content.of("new"));
         assertThat(link).isSymbolicLink();

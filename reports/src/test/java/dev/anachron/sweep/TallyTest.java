@@ -48,7 +48,8 @@ class TallyTest {
                 List.of(),
                 new TreeMap<>(),
                 List.of(),
-                RunMarks.NONE, TableNumbers.NONE);
+                RunMarks.NONE,
+                TableNumbers.NONE);
     }
 
     @Test

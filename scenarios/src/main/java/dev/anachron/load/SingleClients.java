@@ -12,14 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes clients with {@code sees: round-robin} out one by one, so that a search can remove one and leave the others at their nodes. */
+/** Writes the clients of groups out one by one, so that a search can remove one and leave the others at their nodes. */
 public final class SingleClients {
     private static final Trees TREES = new Trees(Place.option("a draft"));
 
     private SingleClients() {}
 
-    /** The same scenario. It is unchanged if it names such a group elsewhere. */
-    public static Draft of(Draft draft, Setup setup) {
+    /** Splits the groups with {@code sees: round-robin}. The scenario is unchanged if it names such a group elsewhere. */
+public static Draft of(Draft draft, Setup setup) { return split(draft, setup, false); }
+
+public static Draft ofAllGroups(Draft draft, Setup setup) { return split(draft, setup, true); }
+
+private static Draft split(Draft draft, Setup setup, boolean all) {
         List<Tree> clients = new ArrayList<>();
         boolean changed = false;
         int next = 0;
@@ -27,13 +31,12 @@ public final class SingleClients {
             String path = "clients." + i;
             Tree.Mapping entry = (Tree.Mapping) Objects.requireNonNull(draft.at(path));
             int count = count(draft.text(path + ".count"), setup);
-            if (draft.text(path + ".sees").equals(ClientsReader.ROUND_ROBIN)) {
+            boolean spread = draft.text(path + ".sees").equals(ClientsReader.ROUND_ROBIN);
+if (spread || (all && count > 1)) {
                 changed = true;
                 for (Setup.ClientPlan member : setup.clients().subList(next, next + count)) {
-                    NodeId node = member.settings().sees().get(0);
-                    clients.add(entry.without("count")
-                            .with(TREES.entry("name", member.settings().id().name()))
-                            .with(TREES.entry("sees", node.name())));
+                    Tree.Mapping own = entry.without("count").with(TREES.entry("name", member.settings().id().name()));
+clients.add(spread ? own.with(TREES.entry("sees", member.settings().sees().get(0).name())) : own);
                 }
             } else {
                 clients.add(entry);

@@ -14,7 +14,6 @@ import dev.anachron.check.measure.FreshReads;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.engine.Run;
-import dev.anachron.page.Badge;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -101,11 +100,15 @@ public final class Judgement {
 
     /** Judges a run for statistics, which need no reasons for the promises that follow from others. */
     public static Judged inShort(Simulated run) {
-        return WHOLE.judge(run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked(run)));
+        return WHOLE.judge(
+                run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked(run)));
     }
 
     private static List<String> asked(Simulated run) {
-        return Stream.concat(Stream.of(run.variant().setup().measuring().about()), run.variant().expectations().stream().map(Expectation::subject)).toList();
+        return Stream.concat(
+                        Stream.of(run.variant().setup().measuring().about()),
+                        run.variant().expectations().stream().map(Expectation::subject))
+                .toList();
     }
 
     /** The verdict of one checker in the catalogue. Checkers on which it depends run, too. */
@@ -185,7 +188,10 @@ public final class Judgement {
     }
 
     public Judged judge(Simulated simulated) {
-        return judge(simulated, (checkers, dossier) -> CheckerRunner.withReasons(checkers, dossier, asked(simulated)));
+        return judge(
+                simulated,
+                (checkers, dossier) ->
+                        CheckerRunner.withReasons(checkers, dossier, asked(simulated)));
     }
 
     private Judged judge(

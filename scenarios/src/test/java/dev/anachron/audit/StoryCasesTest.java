@@ -53,7 +53,7 @@ class StoryCasesTest {
         cache-layers-stale      |   | why reads were stale by up to 4.2 s & it had stopped waiting for mid after 500 ms  | not known
         watchers-down           |   | s1 and s2 paused. & a majority of the watchers & s1 and s2 were paused | not known
         nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
-        nemesis-quorum          | 8 | c1 asked n1: n1 was down                    | does not show why
+        nemesis-quorum          | 8 | but the Put messages to n1 and n3 were lost | does not show why
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
         long-after-a-failover   |   | the disk fault at 1.000 s & the power cut at 1.200 s      | not known
         short-outage            |   | So c1's write x=2001 took 215 ms & No node led                                | not known

@@ -124,9 +124,12 @@ class VerdictCasesTest {
         """)
     void aHistory(String file, String level, int code, String says) {
         Ran ran = Ran.of("check", CASES.resolve(file).toString(), "--level", level);
-        assertThat(ran.unwrapped() + ran.err()).contains(says); assertThat(ran.code()).isEqualTo(code); }
+        assertThat(ran.unwrapped() + ran.err()).contains(says);
+        assertThat(ran.code()).isEqualTo(code);
+    }
 
- @Test void historiesHoldWhatWasRead() throws IOException {
+    @Test
+    void historiesHoldWhatWasRead() throws IOException {
         assertThat(history("lost-commit-list.yaml"))
                 .contains("[[:r \"x\" [2]]]")
                 .doesNotContain("[1 2]");

@@ -53,9 +53,8 @@ class EngineTest {
 
     /** The sample has time for only a few. */
     static List<String> scenarios() {
-        return Sample.isActive()
-                ? List.of("small-election", "blocked-coordinator")
-                : Sample.of(new Library().names());
+        List<String> names = new Library().names();
+        return Sample.of(names, names.size() / 2);
     }
 
     @BeforeAll

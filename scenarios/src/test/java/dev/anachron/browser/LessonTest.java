@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
+import dev.anachron.Golden;
 import dev.anachron.library.Library;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
@@ -136,7 +137,7 @@ class LessonTest {
             }
         }
         Path stored = Path.of("src/test/resources/browser/lessons.txt");
-        if ("rewrite".equals(System.getProperty("anachron.golden"))) {
+        if (Golden.isRewritten()) {
             Files.write(stored, cards);
         }
         assertThat(flaws).containsOnly("");

@@ -30,7 +30,7 @@ class LookTest {
         "lock,       390, 844",
         "hostile,    390, 844"
     })
-    @Sample.Rows({2, 5})
+    @Sample.OneRowIn(3)
     void nothingIsWiderThanTheWindow(String name, int width, int height, Screen screen) {
         Path page = page(name, screen.pages());
         NewContextOptions window = new NewContextOptions().setViewportSize(width, height);

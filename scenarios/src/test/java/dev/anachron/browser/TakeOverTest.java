@@ -42,7 +42,7 @@ class TakeOverTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/course/solutions.csv", delimiter = '|')
-    @Sample.Rows({3, 4})
+    @Sample.OneRowIn(5)
     void anExerciseIsSolvedByClicks(
             String scenario, String clicks, @Nullable String wrong, String right, Screen screen)
             throws Exception {

@@ -52,7 +52,7 @@ class ThreeBrowsersIT {
 
     @ParameterizedTest
     @EnumSource
-    @Sample.Rows(1)
+    @Sample.OneRowIn(3)
     void aFailedStartFallsBackOrSaysWhatToDo(WebDriver.Browser kind) throws Exception {
         try (WebDriver browser = WebDriver.start(kind, folder)) {
             // After a failed start, a site falls back to the engine in JavaScript.

@@ -106,7 +106,7 @@ class WorkshopTest {
                 "run=%3Cimg%20src%3Dx%3E  | ‘run=<img src=x>’ is unknown",
                 "yaml=AAAA                | the scenario in it cannot be read",
             })
-    @Sample.Rows({1, 5})
+    @Sample.OneRowIn(3)
     void whatALinkMayNotChangeIsRefusedInWords(String part, String why, Screen screen) {
         String link = "#variant-1@2.5s&" + part;
         try (Opened opened = screen.running(screen.pages().dethroned(), link).ready()) {

@@ -6,33 +6,43 @@ import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.cli.run.ShortTranscript;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import dev.anachron.run.Simulated;
+import dev.anachron.report.Report;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * The verdicts and numbers of the catalogue, without any wording. {@code -Danachron.golden=rewrite} leaves these tables
+ * The transcripts of the catalogue, and tables of its verdicts and numbers. {@code -Danachron.golden=rewrite} leaves the tables
  * alone, so that a new sentence cannot hide a new result; {@code -Danachron.results=rewrite} writes them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -45,28 +55,29 @@ class CatalogueResultsTest {
     private final List<String> verdicts =
             new ArrayList<>(List.of("scenario\tvariant\tviolated\tundecided\tholds, tested"));
     private final List<String> numbers = new ArrayList<>(List.of("scenario\tvariant\tnumbers"));
-    private final List<String> otherHashes = new ArrayList<>();
+    private final Map<String, String> transcripts = new TreeMap<>();
     private final List<String> withoutCause = new ArrayList<>();
 
     @BeforeAll
     void simulateEachVariantOnce() throws Exception {
         Library library = new Library();
         for (String name : library.names()) {
-            Scenario scenario =
-                    ScenarioLoader.load(library.find(name), Overrides.NONE).scenario();
-            List<Judged> variants = Judgement.check(scenario.variants().stream()
-                    .filter(variant -> WholeCatalogue.runs(name, variant.name()))
-                    .map(variant -> new Simulated(
-                            variant, Simulation.run(variant.setup(), scenario.seed())))
-                    .toList());
-            String transcript = Transcripts.read("run/" + name + ".txt");
+            Scenario scenario = ScenarioLoader.load(
+                            library.find(name),
+                            new Overrides(List.of(), null, WholeCatalogue.variants(name)))
+                    .scenario();
+            Report report = Runs.report(
+                    scenario,
+                    Simulation::run,
+                    Progress.NONE,
+                    judged -> judged,
+                    new Runs.Maker("", ""));
+            List<Judged> variants = report.variants();
+            transcripts.put(name, transcript(report));
             for (Judged judged : variants) {
                 String row = name + "\t" + judged.variant().name() + "\t";
                 verdicts.add(row + verdicts(judged));
                 numbers.add(row + numbers(judged));
-                if (!transcript.contains(judged.run().trace().hash())) {
-                    otherHashes.add(row);
-                }
             }
             // FaultsMatterTest covers the faults that are there for an outage.
             if (!Waits.isAbout(scenario.told().about()) && needsNoFault(variants)) {
@@ -81,9 +92,22 @@ class CatalogueResultsTest {
         compare("numbers.tsv", numbers);
     }
 
-    @Test
-    void hashesAreThoseOfTheTranscripts() {
-        assertThat(otherHashes).isEmpty();
+    @TestFactory
+    Stream<DynamicTest> transcriptsAreAsTheyWere() {
+        return transcripts.entrySet().stream()
+                .map(one -> DynamicTest.dynamicTest(
+                        one.getKey(),
+                        () -> Transcripts.compare("run/" + one.getKey() + ".txt", one.getValue())));
+    }
+
+    /** What {@code run --details} prints, without its heading and paths. */
+    private static String transcript(Report report) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        ShortTranscript transcript = new ShortTranscript(new Terminal(out, out, false), report);
+        transcript.print(true);
+        transcript.printAnswer();
+        return text.toString().replace(System.lineSeparator(), "\n");
     }
 
     /** A newcomer takes the faults of a scenario for the cause. So {@code blame} must name one for a violation that it shows. */

@@ -1,22 +1,15 @@
 package dev.anachron.cli;
 
-import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-
 import java.nio.file.Files;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.file.Path;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
 import org.junit.jupiter.api.Tag;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** No command contradicts {@code run}. */
 @Tag("long")
@@ -30,8 +23,10 @@ class CommandsAgreeTest {
     private String said(String command) {
         Ran ran = Ran.of(command.replace("~", folder + "/").split(" +"));
         // Paths, commands and the lines of a scenario cannot be broken.
-        assertThat(ran.out().replaceAll("(?s)\n  name:.*\n\n", "\n").lines()).as(command)
-                .allMatch(line -> line.length() <= 80 || line.contains("/") || line.contains("anachron "));
+        assertThat(ran.out().replaceAll("(?s)\n  name:.*\n\n", "\n").lines())
+                .as(command)
+                .allMatch(line ->
+                        line.length() <= 80 || line.contains("/") || line.contains("anachron "));
         return (ran.out() + ran.err()).replaceAll("\\s+", " ");
     }
 
@@ -40,16 +35,29 @@ class CommandsAgreeTest {
         "dethroned-leader --variant local, linearizable",
         "monotonic-reads --variant roaming, monotonic-reads",
         "~stale.yaml, linearizable",
-        "quorum-overlap --variant r3, linearizable"})
-    void everyCommandNamesThePromiseThatTheRunBroke(String scenario, String promise) throws IOException {
-        Files.writeString(folder.resolve("stale.yaml"), Files.readString(Path.of("../README.md")).split("```yaml\n", -1)[1].split("```", -1)[0]);
+        "quorum-overlap --variant r3, linearizable"
+    })
+    void everyCommandNamesThePromiseThatTheRunBroke(String scenario, String promise)
+            throws IOException {
+        Files.writeString(
+                folder.resolve("stale.yaml"),
+                Files.readString(Path.of("../README.md"))
+                        .split("```yaml\n", -1)[1]
+                        .split("```", -1)[0]);
         String inPlainRun = "but broken in a plain run: " + promise;
-        assertThat(said("run " + scenario + " --no-report --out ~run")).contains("Broke " + promise);
-        assertThat(said("sweep " + scenario + " --seeds 1..3 --out ~sweep")).contains("Broke " + promise, "To repeat a run");
-        assertThat(said("hunt " + scenario + " --runs 2 --out ~hunt")).containsAnyOf(inPlainRun, promise + " is violated").doesNotContain("never sent");
-        assertThat(said("explore " + scenario + " --timeouts 1 --out ~explore")).contains("Not judged, " + inPlainRun, "anachron run").doesNotContain("no promise is violated");
+        assertThat(said("run " + scenario + " --no-report --out ~run"))
+                .contains("Broke " + promise);
+        assertThat(said("sweep " + scenario + " --seeds 1..3 --out ~sweep"))
+                .contains("Broke " + promise, "To repeat a run");
+        assertThat(said("hunt " + scenario + " --runs 2 --out ~hunt"))
+                .containsAnyOf(inPlainRun, promise + " is violated")
+                .doesNotContain("never sent");
+        assertThat(said("explore " + scenario + " --timeouts 1 --out ~explore"))
+                .contains("Not judged, " + inPlainRun, "anachron run")
+                .doesNotContain("no promise is violated");
         assertThat(said("blame " + scenario)).contains(promise + " violated");
-        assertThat(said("shrink " + scenario + " --runs 30 --out ~small")).contains(promise + " is violated");
+        assertThat(said("shrink " + scenario + " --runs 30 --out ~small"))
+                .contains(promise + " is violated");
         assertThat(said("compare ~run ~run")).contains("broke " + promise, "median", "stale");
         assertThat(said("check ~run")).contains(promise + " violated");
     }
@@ -60,7 +68,8 @@ class CommandsAgreeTest {
             run @untested-is-kept.yaml --no-report --out ~a               | Nothing tested writes-follow-reads | The store kept
             check @no-such-key.edn                                        | Invalid: linearizable is violated  | 1 failed
             check @long-proof.edn                                         | and 14 more; --json has all        | line 25
-            shrink @shrink-new-fault.yaml --seed 18 --runs 400 --out ~a   | New faults replace                 | nemesis
+            shrink @shrink-new-fault.yaml --seed 18 --runs 400 --out ~a   | 3 operations and 0 faults          | New faults
+            shrink quorum-overlap --variant r3 --runs 400 --out ~a        | chance timing: delay. Seed 3 replaces seed 1 | nemesis
             explore quorum-overlap --out ~a                               | Judged: nothing                    | --after
             odds dethroned-leader --variant local --futures 5 --out ~a.svg | It happened in all 5 repetitions  | courses
             report monotonic-reads                                        | anachron run monotonic-reads       | no such file
@@ -78,13 +87,20 @@ class CommandsAgreeTest {
     @Test
     void aSweepDoesNotKeepWhatNoRunTested() {
         said("sweep " + CASES + "sweep-counts-untested.yaml --seeds 1..2 --out ~a");
-        assertThat(folder.resolve("a/sweep.jsonl")).content().contains("\"linearizable\"").doesNotContain("\"convergence\"");
+        assertThat(folder.resolve("a/sweep.jsonl"))
+                .content()
+                .contains("\"linearizable\"")
+                .doesNotContain("\"convergence\"");
     }
 
     @Test
     void aShrunkScenarioKeepsItsCauseAndShowsTheRemedy() {
-        assertThat(said("shrink " + CASES + "shrink-swaps.yaml --seed 24 --out ~small")).contains("still believed that it led", "partition:");
-        assertThat(said("run ~small/scenario.yaml --set cluster.settings.reads=read-index --no-report --out ~cured"))
-                .contains("Kept in this run: linearizable").doesNotContainIgnoringCase("untested", "vacuous", "My violation");
+        assertThat(said("shrink " + CASES + "shrink-swaps.yaml --seed 24 --out ~small"))
+                .contains("still believed that it led", "partition:", "3 nodes, 2 clients").doesNotContain("may find a smaller one");
+        assertThat(
+                        said(
+                                "run ~small/scenario.yaml --set cluster.settings.reads=read-index --no-report --out ~cured"))
+                .contains("Kept in this run: linearizable")
+                .doesNotContainIgnoringCase("untested", "vacuous", "My violation");
     }
 }

@@ -83,22 +83,25 @@ class EveryScenarioTest {
         WholeCatalogue.assertFine(scenario, ran(scenario));
     }
 
-    /** Its transcript with {@code --details} is as it was; {@link Transcripts} says how to rewrite it. */
+    /** The command prints the transcript that {@link CatalogueResultsTest} keeps. */
     @ParameterizedTest
     @MethodSource("scenarios")
     void itTellsItsStoryAndItsFilesAgree(String scenario, @TempDir Path whole) throws Exception {
-        Ran ran = ran(scenario);
+        assertThat(ran(scenario).out().replaceAll("(?m)^(Result|Report|Overview|Why): .*\n", ""))
+                .contains(Transcripts.read("run/" + scenario + ".txt"));
         Path result = here.resolve(scenario);
         if (WholeCatalogue.isInPart(scenario)) {
             result = whole.resolve(scenario);
-            ran = Ran.of("run", scenario, "--details", "--no-report", "--out", result.toString());
+            WholeCatalogue.assertFine(
+                    scenario,
+                    Ran.of(
+                            "run",
+                            scenario,
+                            "--details",
+                            "--no-report",
+                            "--out",
+                            result.toString()));
         }
-        String said = Transcripts.said(
-                        "anachron run " + scenario + " --no-report --out result", ran)
-                .replace(result.toString(), "result")
-                .replace("Report: result/report.html\n", "")
-                .replaceAll("(?m)^(Overview|Why): result/charts/.*\\.png\n", "");
-        Transcripts.compare("run/" + scenario + ".txt", said);
         OneJudge.agrees(result);
     }
 

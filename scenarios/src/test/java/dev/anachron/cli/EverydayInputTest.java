@@ -161,7 +161,7 @@ class EverydayInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {":f :write :value %d", ":f :txn :value [[:append 1 %d] [:r 2 nil]]"})
-    void soAreProcessesWithSimilarNames(String operation) throws IOException {
+    void processesWithSimilarNamesGetANotice(String operation) throws IOException {
         StringBuilder history = new StringBuilder();
         for (String name : List.of("ann", "Ann ")) {
             for (String type : List.of(":invoke ", ":ok ")) {

@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Golden;
 import dev.anachron.run.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +25,6 @@ public final class Transcripts {
     static final Path FOLDER = Path.of("src", "test", "resources", "golden");
     private static final Path HASHES = FOLDER.resolve("hashes.txt");
     private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{64}\\b");
-
-    private static final boolean REWRITE = "rewrite".equals(System.getProperty("anachron.golden"));
 
     /** What depends on the machine: its description, and how fast it is. */
     private static final Pattern FIGURES = Pattern.compile(
@@ -58,7 +57,7 @@ public final class Transcripts {
     }
 
     static void compare(String name, String text) throws IOException {
-        if (REWRITE) {
+        if (Golden.isRewritten()) {
             write(name, text);
         }
         assertThat(text).isEqualTo(read(name));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs scenarios of the catalogue, each with its page. */
 final class WholeCatalogue {
@@ -42,9 +43,9 @@ final class WholeCatalogue {
         return LONG.containsKey(scenario);
     }
 
-    /** Whether this variant is run. */
-    static boolean runs(String scenario, String variant) {
-        return LONG.getOrDefault(scenario, variant).equals(variant);
+    /** The variants to run; empty for all. */
+    static List<String> variants(String scenario) {
+        return Stream.ofNullable(LONG.get(scenario)).toList();
     }
 
     /** Into a folder of its own name. */

@@ -179,7 +179,7 @@ class ProgramsTest {
     }
 
     @Test
-    void andLosesWritesWhenItAnswersTooEarly() {
+    void aProtocolThatAnswersTooEarlyLosesWrites() {
         assertThatThrownBy(() -> Experiment.assertHolds(
                         "durability", new Pair(), Map.of("early-ack", true), PARTITION, 10))
                 .isInstanceOf(AssertionError.class)

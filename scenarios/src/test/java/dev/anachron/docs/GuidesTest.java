@@ -57,7 +57,7 @@ class GuidesTest {
 
     @TestFactory
     Stream<DynamicTest> eachCommandDoesWhatItsGuideShows() throws IOException {
-        List<String> pages = Sample.of(tree(GUIDES).stream()
+        List<String> pages = Sample.namedOr(tree(GUIDES).stream()
                 .map(page -> GUIDES.relativize(page).toString())
                 .filter(page -> page.endsWith(".md"))
                 .toList());
@@ -74,11 +74,11 @@ class GuidesTest {
     }
 
     @Test
-    void theFirstRunOfTheReadmeDoesWhatItShows() throws Exception {
+    void theScenarioOfTheReadmeDoesWhatItShows() throws Exception {
         String readme = Files.readString(Path.of("../README.md"));
         try (CommandProcess anachron = new CommandProcess(folder)) {
             assertThat(differences(
-                            "README.md", readme.substring(0, readme.indexOf("```sh")), anachron))
+                            "README.md", readme.substring(readme.indexOf("## Your own scenario"), readme.indexOf("## What else")), anachron))
                     .isEmpty();
         }
     }

@@ -25,13 +25,14 @@ class ManualTest {
 
     private static final Map<String, String> SMALL = rendered(new ManualSources(Map.of(
             "README.md",
+            "# Small\n".getBytes(UTF_8),
+            "docs/contents.md",
             """
-            # Small
-            ## Documentation
+            # Contents
             | to | read |
             |---|---|
-            | begin | [first](docs/guide/a.md) · [second](docs/b.md) |
-            | contribute | [rules](CONTRIBUTING.md) |
+            | begin | [first](guide/a.md) · [second](b.md) |
+            | contribute | [rules](../CONTRIBUTING.md) |
             """.getBytes(UTF_8),
             "docs/guide/a.md",
             """
@@ -99,7 +100,7 @@ class ManualTest {
     }
 
     @Test
-    void theNavigationIsTheTableOfTheReadme() {
+    void theNavigationIsTheTableOfContents() {
         assertThat(SMALL.get("guide/a.html"))
                 .contains(
                         "<h2>begin</h2>",

@@ -137,7 +137,9 @@ class WallsTest {
     @Test
     void aPageOnlyMakesHtml() {
         assertNoDependency(
-                resideInAnyPackage(packages("run.blame run.replay search.shrink search.odds cli.search cli.terminal"))
+                resideInAnyPackage(
+                                packages(
+                                        "run.blame run.replay search.shrink search.odds cli.search cli.terminal"))
                         .or(nameMatching(".*(Transcript|ResultJson|PromiseArgument|Judgement)")),
                 resideInAnyPackage(packages("page")));
         assertNoDependency(
@@ -154,8 +156,10 @@ class WallsTest {
 
     @Test
     void aSweepHoldsOnlyStatistics() {
-        assertNoDependency(resideInAnyPackage(packages("sweep")),
-                resideInAnyPackage(packages("check.words explain")).or(nameMatching(".*\\.(Counts|Enumerations|Texts|LoadNotices)")));
+        assertNoDependency(
+                resideInAnyPackage(packages("sweep")),
+                resideInAnyPackage(packages("check.words explain"))
+                        .or(nameMatching(".*\\.(Counts|Enumerations|Texts|LoadNotices)")));
     }
 
     @Test

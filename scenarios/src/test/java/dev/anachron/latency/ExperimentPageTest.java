@@ -1,23 +1,9 @@
 package dev.anachron.latency;
 
-import java.util.function.DoubleBinaryOperator;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import dev.anachron.answer.SweepLabels;
-
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.util.List;
-
-import java.util.Map;
-
-import org.junit.jupiter.params.provider.ValueSource;
-
-import dev.anachron.picture.view.sweep.SweepOverview;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.anachron.answer.SweepLabels;
 import dev.anachron.check.Measures;
 import dev.anachron.cli.Ran;
 import dev.anachron.load.Source;
@@ -25,14 +11,19 @@ import dev.anachron.page.SweepView;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.sweep.SweepCharts;
+import dev.anachron.picture.view.sweep.SweepOverview;
 import dev.anachron.search.sweep.Experiment;
-import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Story;
 import dev.anachron.sweep.Summary;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExperimentPageTest {
     private static final String SERVER = """
@@ -68,9 +59,16 @@ class ExperimentPageTest {
         Ran.of("merge", part.toString(), "--out", folder + "/merged");
         String page = Files.readString(folder.resolve("merged/report.html"));
         assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<h2>Details")))
- .containsSubsequence("one round trip", "network latency (ms)", "<table", "read median", "twin: It runs longer.", "p99 latency (ms)")
- .containsOnlyOnce("How slow?").doesNotContain("network.latency", "latency.read", "by percentile");
- assertThat(page).contains("by percentile");
+                .containsSubsequence(
+                        "one round trip",
+                        "network latency (ms)",
+                        "<table",
+                        "read median",
+                        "twin: It runs longer.",
+                        "p99 latency (ms)")
+                .containsOnlyOnce("How slow?")
+                .doesNotContain("network.latency", "latency.read", "by percentile");
+        assertThat(page).contains("by percentile");
     }
 
     @Test
@@ -86,7 +84,8 @@ class ExperimentPageTest {
     void anAuthorNamesBothAxes() throws Exception {
         SweepView page = SweepView.of(run(yaml(DISTANCE
                 + ", labels: { network.latency: distance, latency.read.p50: usual wait }")));
-        assertThat(page.table().parts().get(0).headings()).containsExactly("distance", "usual wait");
+        assertThat(page.table().parts().get(0).headings())
+                .containsExactly("distance", "usual wait");
         assertThat(page.charts().get(0).wide()).contains("distance (ms)", "usual wait (ms)");
         assertThat(SweepRun.of(folder, yaml(DISTANCE + ", labels: { network.latenzy: distance }"))
                         .said())
@@ -95,17 +94,32 @@ class ExperimentPageTest {
 
     @Test
     void aDeadStoreHasNoLatency() throws Exception {
-        assertThat(SweepView.of(run(yaml("vary: { clients.c.timeout: [1ms, 10ms, 20ms] }"))).table().parts().get(0).rows().get(0))
+        assertThat(SweepView.of(run(yaml("vary: { clients.c.timeout: [1ms, 10ms, 20ms] }")))
+                        .table()
+                        .parts()
+                        .get(0)
+                        .rows()
+                        .get(0))
                 .containsExactly("1ms", "no answer");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"[1ms, 2ms, 4ms, 8ms, 16ms]", "[100us, 1ms, 10ms, 50ms]", "[100us, 20ms, 40ms]"})
+    @ValueSource(
+            strings = {
+                "[1ms, 2ms, 4ms, 8ms, 16ms]",
+                "[100us, 1ms, 10ms, 50ms]",
+                "[100us, 20ms, 40ms]"
+            })
     void linearGrowthIsAStraightLine(String latencies) throws Exception {
         Summary summary = run(yaml("vary: { network.latency: " + latencies + " }"));
-        for (Figure chart : List.of(SweepCharts.of(summary).values().iterator().next(), SweepOverview.of(summary, "").orElseThrow().rows().get(0).get(0))) {
-            DoubleBinaryOperator slope = (from, to) -> (chart.y().fraction(2 * to) - chart.y().fraction(2 * from)) / (chart.x().fraction(to) - chart.x().fraction(from));
-            assertThat(slope.applyAsDouble(1, 2)).isCloseTo(slope.applyAsDouble(8, 16), within(1e-9));
+        for (Figure chart : List.of(
+                SweepCharts.of(summary).values().iterator().next(),
+                SweepOverview.of(summary, "").orElseThrow().rows().get(0).get(0))) {
+            DoubleBinaryOperator slope =
+                    (from, to) -> (chart.y().fraction(2 * to) - chart.y().fraction(2 * from))
+                            / (chart.x().fraction(to) - chart.x().fraction(from));
+            assertThat(slope.applyAsDouble(1, 2))
+                    .isCloseTo(slope.applyAsDouble(8, 16), within(1e-9));
             assertThat(chart.subtitle()).isEmpty();
         }
     }

@@ -48,7 +48,7 @@ class FailingSettingsTest {
             messages           | 2  | raft & zab                            | false
             larger-quorums     | 10 | 1 8.68 ms 33.7 ms 13.2 ms 38.9 ms 2.4 % & linearizable in 8 of 10 runs & overview.png | false
             sweep-window       | 3  | 6.43 s to 10 s & 0 ms to 10 s         | false
-            sweep-no-seed      | 30 | Broke linearizable in 1 of 30 runs & --seed 24 & The oldest read of any run | false
+            sweep-no-seed      | 30 | Broke linearizable in 1 of 30 runs & --seed 24 & oldest read of any run 47.7 ms | false
             one-seed-no-answer | 30 | read latency > 209 ms                 | true
             one-seed-overload  | 5  | overloaded & in 1 of 5 runs           | false
             sweep-best         | 2  | 3.6 s & curve.png                     | true
@@ -58,9 +58,13 @@ class FailingSettingsTest {
     void theAnswerHidesNothing(String name, int seeds, String said, boolean marked)
             throws Exception {
         SweepRun sweep = SweepRun.of(folder, yaml(name), "--seeds", "1.." + seeds);
-        assertThat(sweep.said()).contains(said.split(" & ")).doesNotContain("Failing", "a knee", "was lowest", "the best");
- assertThat(sweep.ran().out().lines()).allMatch(line -> line.length() <= 80 || line.contains(folder.toString()));
-        assertThat(Files.readString(sweep.out().resolve("charts/curve.svg")).contains(">some requests got no answer<"))
+        assertThat(sweep.said())
+                .contains(said.split(" & "))
+                .doesNotContain("Failing", "a knee", "was lowest", "the best");
+        assertThat(sweep.ran().out().lines())
+                .allMatch(line -> line.length() <= 80 || line.contains(folder.toString()));
+        assertThat(Files.readString(sweep.out().resolve("charts/curve.svg"))
+                        .contains(">some requests got no answer<"))
                 .isEqualTo(marked);
     }
 

@@ -68,7 +68,7 @@ class FormulasTest {
     /** The WARS model of Bailis and others. A replica that is saving answers after that. */
     @ParameterizedTest
     @CsvSource({"r1w1, 1, 1, 0", "r2w1, 2, 1, 0", "r1w2, 1, 2, 0", "slowdisk, 1, 1, 5"})
-    @Sample.Rows(4)
+    @Sample.OneRowIn(4)
     void visibilityIsThatOfWars(String variant, int r, int w, double disk) throws Exception {
         Numbers run =
                 Experiment.of("visibility", variant, "clients.c1.think=200ms").run(1);
@@ -103,7 +103,7 @@ class FormulasTest {
     /** The mean by Pollaczek and Khinchine, and the p99 by Lindley's recursion. A high load needs long runs. */
     @ParameterizedTest
     @CsvSource({"0.1, 1", "0.5, 1", "0.8, 3", "0.9, 10"})
-    @Sample.Rows({1, 3})
+    @Sample.OneRowIn(2)
     void anOpenClientAndOneServerAreMd1(double load, int seeds) throws Exception {
         Experiment queue = Experiment.of(
                 "open-load",
@@ -224,7 +224,7 @@ class FormulasTest {
         "rare1s, 2, 40",
         "rare30s, 2, 40"
     })
-    @Sample.Rows({2, 4})
+    @Sample.OneRowIn(3)
     void availabilityIsBinomialAtAnyRate(String variant, int needed, int seeds) throws Exception {
         assertThat(Experiment.of("up-and-down", variant).mean("availability", seeds))
                 .isCloseTo(atLeast(needed, 3, 0.8), within(0.015));
@@ -253,7 +253,7 @@ class FormulasTest {
     /** Each node pushes to a random other one every 100 ms, from a random phase. Readers look every 22 ms. */
     @ParameterizedTest
     @ValueSource(ints = {4, 16, 64})
-    @Sample.Rows(1)
+    @Sample.OneRowIn(3)
     void aRumourSpreadsAsPushGossipDoes(int n) throws Exception {
         SplittableRandom random = new SplittableRandom(1);
         double mean = 0;

@@ -71,8 +71,7 @@ class SweepAnswerTest {
                 about: read-your-writes
                 sweep: { seeds: 1..3 }
                 """.formatted(protocol, level));
-        assertThat(sweep.said())
-                .contains("Chance of breaking read-your-writes untested");
+        assertThat(sweep.said()).contains("Chance of breaking read-your-writes untested");
         assertThat(sweep.column("broke monotonic-reads")).containsExactly(0, 0, 0);
         assertThat(sweep.out().resolve("sweep.csv")).content().contains("broke read-your-writes");
     }
@@ -131,7 +130,6 @@ class SweepAnswerTest {
                         .at("/pairs/0/measures/latency.read.mean/plusMinus")
                         .asDouble())
                 .isCloseTo(2.256, within(0.001));
-        
     }
 
     @Test
@@ -143,7 +141,8 @@ class SweepAnswerTest {
                 .isZero();
         Path whole = SweepRun.of(folder, DISTANCE).out();
         for (String file : List.of(
-                "charts/curve.png", "charts/overview.png",
+                "charts/curve.png",
+                "charts/overview.png",
                 "charts/curve.svg",
                 "charts/percentiles.svg",
                 "sweep.csv",

@@ -34,7 +34,7 @@ class UsualExperimentsTest {
             warm-up           | latency.write.p50 (ms)  | 1 | 4.66 4.66 | run: base; sweep: { seeds: 1..5, vary: { measure.from: [0s, 2s] }, also: latency.write.p99 }
             known-chance      | broke linearizable      | 6 | 0.607 0.368 | sweep: { seeds: 1..2000, vary: { script.2.at: [105ms, 110ms, 130ms] } }
             """)
-    @Sample.Rows({5, 12, 13})
+    @Sample.OneRowIn(5)
     void givesItsRightValuesAndItsChart(
             String name, String column, int percent, String values, String lines)
             throws IOException {
@@ -58,7 +58,7 @@ class UsualExperimentsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 10})
-    @Sample.Rows(1)
+    @Sample.OneRowIn(3)
     void theIntervalOfEquivalentVariantsCoversZeroIn95Of100Groups(int seeds) throws Exception {
         Experiment base = Experiment.of("paired-interval", "base");
         Experiment twin = Experiment.of("paired-interval", "twin");

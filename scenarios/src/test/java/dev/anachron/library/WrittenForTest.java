@@ -2,6 +2,7 @@ package dev.anachron.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Golden;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class WrittenForTest {
                 continue; // each choice is a set-up of its own
             }
             String line = ScenarioLoader.writtenFor(new Source(file.toString(), text)) + "\n";
-            if ("rewrite".equals(System.getProperty("anachron.golden"))) {
+            if (Golden.isRewritten()) {
                 String bare = text.replaceFirst("(?m)^written-for:.*\n", "");
                 Files.writeString(
                         file,

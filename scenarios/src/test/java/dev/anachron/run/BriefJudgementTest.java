@@ -1,36 +1,30 @@
 package dev.anachron.run;
 
-import dev.anachron.generated.ScenarioGenerator;
-
-import java.util.stream.LongStream;
-
-import dev.anachron.load.InvalidScenarioException;
-
-import org.junit.jupiter.params.provider.MethodSource;
-
-import dev.anachron.scenario.Scenario;
-
-import org.junit.jupiter.api.Assumptions;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.Simulation;
+import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.trace.InsightEvents;
 import dev.anachron.trace.TraceStore;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sweep keeps less of a run than a report, and judges in short: what comes out is the same. */
@@ -70,8 +64,11 @@ class BriefJudgementTest {
         try {
             Scenario scenario = ScenarioGenerator.numbered(number).load().scenario();
             Variant variant = scenario.variants().get(0);
-            Simulated run = new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()));
-            assertThat(told(Judgement.inShort(run))).containsExactlyInAnyOrderEntriesOf(told(Judgement.check(List.of(run)).get(0)));
+            Simulated run =
+                    new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()));
+            assertThat(told(Judgement.inShort(run)))
+                    .containsExactlyInAnyOrderEntriesOf(
+                            told(Judgement.check(List.of(run)).get(0)));
         } catch (InvalidScenarioException refused) {
             Assumptions.abort("the generator also writes invalid scenarios");
         }
@@ -95,8 +92,10 @@ class BriefJudgementTest {
     private static SortedMap<String, String> told(Judged judged) {
         SortedMap<String, String> told = new TreeMap<>();
         judged.findings()
-                .forEach(finding ->
-                        told.put(finding.checker(), finding.verdict().status().text() + (finding.verdict().tested() ? "" : ", untested")));
+                .forEach(finding -> told.put(
+                        finding.checker(),
+                        finding.verdict().status().text()
+                                + (finding.verdict().tested() ? "" : ", untested")));
         judged.measures()
                 .forEach(number -> told.put(number.measure(), Double.toString(number.value())));
         for (Met met : judged.expectations()) {

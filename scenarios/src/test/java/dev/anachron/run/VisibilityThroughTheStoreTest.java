@@ -82,7 +82,7 @@ class VisibilityThroughTheStoreTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"lnkd-ssd", "lnkd-disk", "ymmr", "ymmr-3.35", "wan", "exp-4", "exp-0.1"})
-    @Sample.Rows(2)
+    @Sample.OneRowIn(7)
     void theScenarioDemandsWhatTheModelSays(String model) throws Exception {
         for (Variant variant : pbs("model=" + model)) {
             if (variant.name().equals("asks-one")) {
@@ -106,7 +106,7 @@ class VisibilityThroughTheStoreTest {
     /** The store agrees with the model wherever the two can be compared, not only at the tail. */
     @ParameterizedTest
     @ValueSource(strings = {"lnkd-ssd", "lnkd-disk", "ymmr", "wan", "exp-1"})
-    @Sample.Rows(2)
+    @Sample.OneRowIn(5)
     void theStoreDoesWhatTheModelSays(String model) throws Exception {
         for (Variant variant : pbs("model=" + model)) {
             if (variant.name().equals("asks-one")) {

@@ -2,29 +2,18 @@ package dev.anachron.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.cli.Ran;
-
-import dev.anachron.check.words.MeasureWords;
-
 import dev.anachron.check.Measures;
-
-import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Files;
-
-import org.junit.jupiter.api.Test;
-
-import java.io.IOException;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import java.nio.file.Path;
-
-import org.junit.jupiter.api.Tag;
-
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.cli.Ran;
 import dev.anachron.lab.Anachron;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run says each thing once, and gives a cause only for the read or wait that it names. */
 @Tag("slow")
@@ -35,7 +24,8 @@ class ShortOutputTest {
     private Path folder;
 
     private Ran run(String scenario) {
-        return Ran.of("run", scenario, "--no-report", "--out", folder.resolve("out").toString());
+        return Ran.of(
+                "run", scenario, "--no-report", "--out", folder.resolve("out").toString());
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -62,27 +52,37 @@ class ShortOutputTest {
             """)
     void aCaseSaysWhatIsTrueAndNoMore(String name, String said, String unsaid) {
         Ran ran = run(CASES + name + ".yaml");
-        assertThat((ran.out() + ran.err()).replaceAll("\\s+", " ")).contains(said).doesNotContain(unsaid);
+        assertThat((ran.out() + ran.err()).replaceAll("\\s+", " "))
+                .contains(said)
+                .doesNotContain(unsaid);
     }
 
     @Test
     void theFirstRunsAreShort() throws IOException {
         int pathsOfTheReport = 3;
-        String example = Files.readString(Path.of("../README.md")).split("```yaml\n", -1)[1].split("```", -1)[0];
-        assertThat(run(Files.writeString(folder.resolve("dethroned-leader.yaml"), example).toString()).out().lines())
+        String example = Files.readString(Path.of("../README.md"))
+                .split("```yaml\n", -1)[1]
+                .split("```", -1)[0];
+        assertThat(run(Files.writeString(folder.resolve("dethroned-leader.yaml"), example)
+                                .toString())
+                        .out()
+                        .lines())
                 .hasSizeBetween(20, 32 - pathsOfTheReport);
         assertThat(run("dethroned-leader").out().lines()).hasSizeBetween(40, 55 - pathsOfTheReport);
     }
 
     @Test
     void aNameIsPrintedInItsOwnScript() throws IOException {
-        Path file = Files.writeString(folder.resolve("a.yaml"), "{ name: Кворум, duration: 1s, cluster: { protocol: raft, nodes: 3 } }");
+        Path file = Files.writeString(
+                folder.resolve("a.yaml"),
+                "{ name: Кворум, duration: 1s, cluster: { protocol: raft, nodes: 3 } }");
         assertThat(run(file.toString()).out()).startsWith("Кворум · seed 1");
     }
 
     @Test
     void noTwoMeasuresShareALabel() {
-        assertThat(Measures.ALL.stream().map(one -> MeasureWords.label(one.name()))).doesNotHaveDuplicates();
+        assertThat(Measures.ALL.stream().map(one -> MeasureWords.label(one.name())))
+                .doesNotHaveDuplicates();
     }
 
     @Test

@@ -1,21 +1,14 @@
 package dev.anachron.summary;
 
-import dev.anachron.cli.terminal.Terminal;
-
-import java.io.PrintWriter;
-
-import dev.anachron.cli.run.ShortTranscript;
-
-import java.io.StringWriter;
-
-import dev.anachron.answer.Table;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.RunTable;
+import dev.anachron.answer.Table;
 import dev.anachron.check.words.MeasureWords;
+import dev.anachron.cli.run.ShortTranscript;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Simulation;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
@@ -37,6 +30,8 @@ import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Sent;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,7 +89,7 @@ class SummariesAgreeTest {
             checkLowerBound(blamed.get(i), page.variants().get(i), page.table());
         }
         checkTerminal(report, page.table());
- if (generated) {
+        if (generated) {
             checkAnswer(report);
         }
     }
@@ -102,24 +97,33 @@ class SummariesAgreeTest {
     /** No line is too wide, and every number and word of the table is printed whole. */
     private static void checkTerminal(Report report, RunTable table) {
         StringWriter out = new StringWriter();
-        ShortTranscript transcript = new ShortTranscript(new Terminal(new PrintWriter(out), new PrintWriter(out), false), report);
+        ShortTranscript transcript = new ShortTranscript(
+                new Terminal(new PrintWriter(out), new PrintWriter(out), false), report);
         transcript.print(false);
         transcript.printAnswer();
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 80);
         for (Table part : table.parts()) {
             for (List<String> row : part.rows()) {
                 for (int i = 0; i < row.size(); i++) {
-                    assertThat(out.toString()).contains(row.get(i).split(part.kind(i) == Table.Kind.WORDS ? " " : "\n", -1));
+                    assertThat(out.toString())
+                            .contains(row.get(i)
+                                    .split(part.kind(i) == Table.Kind.WORDS ? " " : "\n", -1));
                 }
             }
         }
     }
 
-    private static void checkMainViolation(Judged judged, RunTable table, RunTable details) { judged.mostTelling().ifPresent(first -> {
+    private static void checkMainViolation(Judged judged, RunTable table, RunTable details) {
+        judged.mostTelling().ifPresent(first -> {
             if (judged.findings().contains(first)) {
-                assertThat(cell(table, judged, "broke").orElseThrow()).matches( first.checker() + "([ ,].*)?");
+                assertThat(cell(table, judged, "broke").orElseThrow())
+                        .matches(first.checker() + "([ ,].*)?");
             } else {
-                assertThat(cell(details, judged, MeasureWords.label(first.checker().replace("elections", "leader-changes"))))
+                assertThat(cell(
+                                details,
+                                judged,
+                                MeasureWords.label(
+                                        first.checker().replace("elections", "leader-changes"))))
                         .isPresent();
             }
         });
@@ -166,8 +170,14 @@ class SummariesAgreeTest {
                 .flatMap(part -> part.rows().stream()
                         .filter(row -> !part.headings().contains("variant")
                                 || row.get(0).equals(judged.variant().name()))
-                        .map(row -> row.get(part.headings().indexOf(heading)))) .findFirst()
- .or(() -> table.common().lines().stream().flatMap(List::stream).map(Table.Cell::text)
- .filter(text -> text.regionMatches(true, 0, heading + " ", 0, heading.length() + 1)).map(text -> text.substring(heading.length() + 1)).findFirst());
+                        .map(row -> row.get(part.headings().indexOf(heading))))
+                .findFirst()
+                .or(() -> table.common().lines().stream()
+                        .flatMap(List::stream)
+                        .map(Table.Cell::text)
+                        .filter(text ->
+                                text.regionMatches(true, 0, heading + " ", 0, heading.length() + 1))
+                        .map(text -> text.substring(heading.length() + 1))
+                        .findFirst());
     }
 }

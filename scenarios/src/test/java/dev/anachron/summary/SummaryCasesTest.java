@@ -32,7 +32,7 @@ class SummaryCasesTest {
         two-offices            | ann read .* answered
         slow-follower          | 8.66 ms .* 58.7 ms
         gc-tail                | median p99 .* writes \\d+ of \\d+ 8.66 ms 8[\\d.]+ ms
-        how-stale              | by up to 2.9 s. n3 was cut off
+        how-stale              | by up to 2.9 s. Cause of the oldest: n3 was cut off
         level-cost             | 2.02 ms .* 82.1 ms .* 202 ms
         lease-saves            | 40.1 ms .* 20 ms
         quorum-hides-gc        | reads \\d+ of \\d+ 8[\\d.]* ms 8[\\d.]* ms
@@ -41,21 +41,21 @@ class SummaryCasesTest {
         cache-ttl              | by up to 1.8 s.* time to live
         congestion             | The p99 write latency was 129 ms. The main cost was the network
         timeout-outage         | % 2\\d\\d ms .* % 1.3 s
-        three-way              | % 2.. s
-        pause-length           | elections short .* 1 long .* 2 variant
+        three-way              | longest outage 2.. s
+        pause-length           | leader changes short .* 0 long .* 1 All
         which-side             | west got no answer
         write-all-pause        | % 1.. s .* 100 % 0 ms
         follower-returns       | % 2\\d\\d ms .* 100 % 0 ms
-        delay-spike            | % 2.. s
+        delay-spike            | longest outage 2.. s
         etcd-two-down          | % [34].. s
-        primary-crash          | % 4\\d\\d ms
+        primary-crash          | longest outage 4\\d\\d ms
         zab-leader             | The longest outage was 3\\d\\d ms. The leader n3 was paused
-        copies-never-agree     | untested: convergence .* add 'final-reads'. Nothing tested convergence
+        copies-never-agree     | Untested: convergence. .* add 'final-reads'. Nothing tested convergence
         alphabetical-violation | Broke durability
-        deaf-follower          | elections 50[\\d.]* % .* 3\\d kept
+        deaf-follower          | Availability 50[\\d.]* %.* leader changes 3\\d
         deaf-remedies          | base 70.. % .* pre-vote 100 % .* check-quorum 96.. %
         consul-labels          | In ‘both’, .* had been paused and was cut off
-        sync-is-called-leader  | sync kept linearizable
+        sync-is-called-leader  | kept in this run base .* sync [\\d.]+ % \\d+ ms 0 linearizable All
         late-hand-over         | TimeoutNow.* after it had told another node to take over. $
         script-outage          | b read x n. answered 1
         levels                 | strong reads .* 0 % bounded reads .* ms eventual reads .* 3.. s
@@ -90,7 +90,8 @@ class SummaryCasesTest {
                 .contains("outage was at least 2.0 s", ">at least 2.0 s<")
                 .doesNotContain("Infinity s");
         assertThat(Ran.of("compare", "--twin", file("endless-outage"), "--set", "duration=6s")
-                        .unwrapped()).contains("at least 2.0 s");
+                        .unwrapped())
+                .contains("at least 2.0 s");
     }
 
     @ParameterizedTest

@@ -1,36 +1,6 @@
 package dev.anachron.base;
 
-/** Visits the structure of a description. It ignores words, times and plain values without a name. */
-public abstract class StructureVisitor implements Description {
+/** The released name of {@link SimpleDescriptionVisitor}, which the code of users may still have. */
+public abstract class StructureVisitor extends SimpleDescriptionVisitor {
     protected StructureVisitor() {}
-
-    @Override
-    public Description word(String word) {
-        return this;
-    }
-
-    @Override
-    public Description value(long number) {
-        return this;
-    }
-
-    @Override
-    public Description value(String text) {
-        return this;
-    }
-
-    @Override
-    public Description serial(long number) {
-        return this;
-    }
-
-    @Override
-    public Description instant(long atNanos) {
-        return this;
-    }
-
-    @Override
-    public Description span(long nanos) {
-        return this;
-    }
 }

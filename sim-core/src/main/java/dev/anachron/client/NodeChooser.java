@@ -171,7 +171,10 @@ final class NodeChooser {
             return !settings.policy().equals(ReadPolicies.STICKY);
         }
         return context.service(current.request.command().key()).writesAnywhere()
-                || (current.answers == null && !current.retried && !connected && current.session.leader() == null);
+                || (current.answers == null
+                        && !current.retried
+                        && !connected
+                        && current.session.leader() == null);
     }
 
     /** A refused request never ran, so even a write may go to the next node at once. A driver with a list tries it again for each request. */
@@ -199,7 +202,7 @@ final class NodeChooser {
     }
 
     void onServed(Waiting current, NodeId from, Response.Done done) {
- connected = true;
+        connected = true;
         if (isForLeader(current)) {
             current.session.silentSinceNanos = SimTime.NEVER;
         } else if (!current.tried.isEmpty()

@@ -105,7 +105,7 @@ class AllocationTest {
     }
 
     @Test
-    void norDoesADeliveryToANodeThatIsBusy() {
+    void aDeliveryToABusyNodeCostsNoObject() {
         Ticking pinging = new Ticking(
                 (self, out) -> {
                     for (int i = 0; i < 20; i++) {

@@ -17,7 +17,10 @@ public final class Golden {
 
     /** Compares with {@code src/test/resources/golden/<name>}. */
     public static void assertMatches(String name, String actual) {
-        Path file = Path.of("src", "test", "resources", "golden").resolve(name);
+        assertMatches(Path.of("src", "test", "resources", "golden").resolve(name), actual);
+    }
+
+    public static void assertMatches(Path file, String actual) {
         try {
             if ("rewrite".equals(System.getProperty("anachron.golden"))) {
                 Files.createDirectories(file.getParent());

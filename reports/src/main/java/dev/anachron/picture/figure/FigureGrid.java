@@ -1,18 +1,5 @@
 package dev.anachron.picture.figure;
 
-import java.util.Comparator;
-
-import java.util.Map;
-
-import java.util.LinkedHashMap;
-
-import java.util.stream.Collectors;
-
-import java.util.List;
-
-import java.util.stream.Stream;
-
-import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
@@ -21,8 +8,14 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Style;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Small figures in rows, under one title and one legend. They share the axis of the settings.
@@ -56,35 +49,65 @@ public record FigureGrid(String title, String note, List<List<Figure>> rows) {
     private Drawing drawing(List<List<Figure>> grid, double width, String source) {
         Canvas canvas = new Canvas();
         Map<String, Series> keys = new LinkedHashMap<>();
-        figures().flatMap(one -> one.legend().stream()).sorted(Comparator.comparing(one -> one instanceof Series.Line))
+        figures()
+                .flatMap(one -> one.legend().stream())
+                .sorted(Comparator.comparing(one -> one instanceof Series.Line))
                 .forEach(one -> keys.putIfAbsent(one.name(), one));
         double top = new SharedHeading(canvas, width).write(title, note, keys.values());
         Figure first = grid.get(0).get(0);
         List<String> lanes = first.y() instanceof Axis.Lanes all ? all.names() : List.of();
-        double left = Math.rint(Math.min(0.4 * width,
-                MARGIN + lanes.stream().mapToDouble(name -> Mark.Plot.TICK.width(name) + MARGIN).max().orElse(TICK_ROOM)));
-        double height = Math.floor(Math.max(Math.max(LOWEST_PLOT, LANE * lanes.size()), (SLIDE_HEIGHT - FOOT - top) / grid.size() - ABOVE_PLOT - BELOW_PLOT));
+        double left = Math.rint(Math.min(
+                0.4 * width,
+                MARGIN
+                        + lanes.stream()
+                                .mapToDouble(name -> Mark.Plot.TICK.width(name) + MARGIN)
+                                .max()
+                                .orElse(TICK_ROOM)));
+        double height = Math.floor(Math.max(
+                Math.max(LOWEST_PLOT, LANE * lanes.size()),
+                (SLIDE_HEIGHT - FOOT - top) / grid.size() - ABOVE_PLOT - BELOW_PLOT));
         for (List<Figure> row : grid) {
             double step = Math.floor((width - left - 2 * MARGIN + TICK_ROOM) / row.size());
             for (int i = 0; i < row.size(); i++) {
-                draw(row.get(i), new Box(left + i * step, top + ABOVE_PLOT, step - TICK_ROOM, height), i == 0 || lanes.isEmpty(), canvas);
+                draw(
+                        row.get(i),
+                        new Box(left + i * step, top + ABOVE_PLOT, step - TICK_ROOM, height),
+                        i == 0 || lanes.isEmpty(),
+                        canvas);
             }
             top += ABOVE_PLOT + height + BELOW_PLOT;
         }
         double bottom = Math.max(SLIDE_HEIGHT, top + FOOT);
         if (lanes.isEmpty()) {
-            canvas.text(Lettering.plain(14, false), Anchor.END, width - 2 * MARGIN, bottom - 8, FigureLayout.label(first.x()));
+            canvas.text(
+                    Lettering.plain(14, false),
+                    Anchor.END,
+                    width - 2 * MARGIN,
+                    bottom - 8,
+                    FigureLayout.label(first.x()));
         }
         canvas.optionalText(Lettering.muted(12), Anchor.START, MARGIN, bottom - 8, source);
-        return canvas.drawing(new Style.Classes("figure"), width, bottom, title,
-                figures().map(Figure::alt).collect(Collectors.joining(", ", "For each setting: ", ".")));
+        return canvas.drawing(
+                new Style.Classes("figure"),
+                width,
+                bottom,
+                title,
+                figures()
+                        .map(Figure::alt)
+                        .collect(Collectors.joining(", ", "For each setting: ", ".")));
     }
 
     private static void draw(Figure figure, Box area, boolean labelled, Canvas canvas) {
-        canvas.text(Lettering.plain(14, true), Anchor.START, area.x(), area.y() - 8, figure.title());
+        canvas.text(
+                Lettering.plain(14, true), Anchor.START, area.x(), area.y() - 8, figure.title());
         Mark.Plot plot = FigureLayout.plot(new Place(figure, area), List.of(), canvas);
         List<Tick> ticks = plot.yTicks().stream()
-                .map(tick -> new Tick(tick.at(), labelled ? TextWidth.cut(tick.label(), Mark.Plot.TICK, area.x() - MARGIN) : "")).toList();
+                .map(tick -> new Tick(
+                        tick.at(),
+                        labelled
+                                ? TextWidth.cut(tick.label(), Mark.Plot.TICK, area.x() - MARGIN)
+                                : ""))
+                .toList();
         canvas.add(new Mark.Plot(area, plot.xTicks(), ticks, plot.bands(), plot.marks(), null));
     }
 }

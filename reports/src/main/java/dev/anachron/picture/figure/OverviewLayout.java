@@ -1,20 +1,17 @@
 package dev.anachron.picture.figure;
 
-import java.util.Collection;
-
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,7 +28,7 @@ final class OverviewLayout {
     private static final double LEFT = 84;
     private static final double GAP = 22;
     private static final double UNDER_PLOTS = 44;
-    
+
     private static final Lettering NAME = Lettering.plain(15, true);
     private static final Lettering BODY = SharedHeading.BODY;
 
@@ -43,13 +40,13 @@ final class OverviewLayout {
     private final double width;
     private final double columnWidth;
     private final Canvas canvas = new Canvas();
- private final SharedHeading heading;
+    private final SharedHeading heading;
 
     OverviewLayout(Overview overview, double width) {
         this.overview = overview;
         this.columns = overview.columns();
         this.width = width;
- this.heading = new SharedHeading(canvas, width);
+        this.heading = new SharedHeading(canvas, width);
         this.columnWidth = Math.floor((width - LEFT) / columns.size() - GAP);
     }
 
@@ -93,7 +90,8 @@ final class OverviewLayout {
         double room = columnWidth + GAP / 2;
         for (int i = 0; i < columns.size(); i++) {
             double y = heading.lines(columns.get(i).harm(), HARM, left(i), top, room);
-            bottom = Math.max(bottom, heading.lines(columns.get(i).verdict(), BODY, left(i), y, room));
+            bottom = Math.max(
+                    bottom, heading.lines(columns.get(i).verdict(), BODY, left(i), y, room));
         }
         return bottom;
     }
@@ -114,10 +112,12 @@ final class OverviewLayout {
                 .orElse(top);
     }
 
-
     private Collection<Series> keys() {
         Map<String, Series> keys = new TreeMap<>();
-        columns.stream().flatMap(one -> one.figures().stream()).flatMap(one -> one.legend().stream()).forEach(one -> keys.putIfAbsent(one.name(), one));
+        columns.stream()
+                .flatMap(one -> one.figures().stream())
+                .flatMap(one -> one.legend().stream())
+                .forEach(one -> keys.putIfAbsent(one.name(), one));
         return keys.values();
     }
 

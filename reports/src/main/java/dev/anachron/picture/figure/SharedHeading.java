@@ -1,20 +1,13 @@
 package dev.anachron.picture.figure;
 
-import java.util.List;
-
-import java.util.Collection;
-
-import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
-import dev.anachron.picture.model.Box;
-import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Lettering;
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Position;
-import dev.anachron.picture.model.Style;
+
+import java.util.Collection;
+import java.util.List;
 
 /** Writes one title and one legend above several figures. */
 record SharedHeading(Canvas canvas, double width) {
@@ -44,7 +37,8 @@ record SharedHeading(Canvas canvas, double width) {
     /** Writes a text in up to three lines, and returns where it ends. */
     double lines(String words, Lettering look, double x, double top, double room) {
         double y = top;
-        for (String line : words.isEmpty() ? List.<String>of() : TextWidth.lines(words, look, room, 3)) {
+        for (String line :
+                words.isEmpty() ? List.<String>of() : TextWidth.lines(words, look, room, 3)) {
             y += look.size() + 3;
             canvas.text(look, Anchor.START, x, y, line);
         }

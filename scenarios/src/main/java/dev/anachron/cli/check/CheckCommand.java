@@ -1,9 +1,8 @@
 package dev.anachron.cli.check;
 
-import dev.anachron.cli.result.ResultSearch;
-
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.check.Verdict;
+import dev.anachron.cli.result.ResultSearch;
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
@@ -150,7 +149,7 @@ public final class CheckCommand extends Subcommand {
         }
         Terminal terminal = terminal();
         ResultSearch.refuseScenario(history, "check");
- Path file = file();
+        Path file = file();
         HistoryFile.As as = as();
         if (open && out == null) {
             out = Path.of("out", "check", name());

@@ -1,7 +1,5 @@
 package dev.anachron.cli.check;
 
-import dev.anachron.cli.terminal.Layout;
-
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 import static dev.anachron.cli.terminal.Layout.padded;
 
@@ -19,6 +17,7 @@ import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.ObjectType;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the verdicts on a history. */
 final class VerdictText {
- private static final int EVIDENCE_AT_MOST = 10;
+    private static final int EVIDENCE_AT_MOST = 10;
 
     private static final int LISTED = 9;
 
@@ -96,7 +95,7 @@ final class VerdictText {
     void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
         line(conclusion(deciding));
         terminal.out().println(terminal.bold(ControlCharacters.escaped(file)) + ":");
- line("  " + contents);
+        line("  " + contents);
         notes.forEach(note -> line(ControlCharacters.escaped(note)));
         if (remark != null) {
             line(remark);
@@ -193,7 +192,8 @@ final class VerdictText {
         if (verdicts.stream().anyMatch(VerdictText::untested)) {
             line("");
             line(
-                    "untested: kept, but no other answer that was possible would have broken it: no read came" + " after a write, for example. --json says of each model what was missing.");
+                    "untested: kept, but no other answer that was possible would have broken it: no read came"
+                            + " after a write, for example. --json says of each model what was missing.");
         }
         if (verdicts.stream().anyMatch(ReadsOfRegisters::notJudged)) {
             line("");
@@ -279,8 +279,15 @@ final class VerdictText {
         line(alike.stream().map(Finding::checker).collect(Collectors.joining(", ")) + " "
                 + word(verdict) + ": " + ControlCharacters.escaped(verdict.reason()));
         List<Evidence> all = verdict.evidence();
-        all.stream().limit(EVIDENCE_AT_MOST).forEach(piece -> Layout.wrapping(terminal).line("  " + padded(place(piece), 12), ControlCharacters.escaped(piece.text())));
-        if (all.size() > EVIDENCE_AT_MOST) { line("  and " + (all.size() - EVIDENCE_AT_MOST) + " more; --json has all."); }
+        all.stream()
+                .limit(EVIDENCE_AT_MOST)
+                .forEach(piece -> Layout.wrapping(terminal)
+                        .line(
+                                "  " + padded(place(piece), 12),
+                                ControlCharacters.escaped(piece.text())));
+        if (all.size() > EVIDENCE_AT_MOST) {
+            line("  and " + (all.size() - EVIDENCE_AT_MOST) + " more; --json has all.");
+        }
     }
 
     /**

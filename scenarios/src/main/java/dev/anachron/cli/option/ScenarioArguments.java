@@ -1,7 +1,5 @@
 package dev.anachron.cli.option;
 
-import dev.anachron.load.document.ScenarioName;
-
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
@@ -11,6 +9,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.run.Embedded;
@@ -51,7 +50,7 @@ public final class ScenarioArguments {
     public List<String> sets = new ArrayList<>();
 
     private List<String> notices = List.of();
- private String title = "";
+    private String title = "";
 
     public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
         return load(new Library().find(scenario));
@@ -63,7 +62,7 @@ public final class ScenarioArguments {
             loaded = ScenarioLoader.load(source, overrides());
         }
         notices = loaded.notices();
- title = ScenarioName.asWritten(source, loaded.scenario().name());
+        title = ScenarioName.asWritten(source, loaded.scenario().name());
         return loaded;
     }
 

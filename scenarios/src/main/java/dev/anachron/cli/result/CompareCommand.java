@@ -1,31 +1,22 @@
 package dev.anachron.cli.result;
 
-import dev.anachron.cli.terminal.FittedTable;
-
-import java.util.TreeMap;
-
-import java.util.SortedMap;
-
-import java.util.Map;
-
-import dev.anachron.run.Judgement;
-
-import java.io.IOException;
-
-import java.util.LinkedHashMap;
-
-import java.util.stream.Stream;
-
-import dev.anachron.run.replay.ComparedNumbers;
-
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.WholeFile;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.replay.ComparedNumbers;
 import dev.anachron.run.replay.Comparison;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,14 +78,20 @@ public final class CompareCommand extends Subcommand {
         SideBySide page = out == null ? null : new SideBySide(stored);
         List<Comparison> comparisons = new ArrayList<>();
         for (Comparison.Pair pair : Comparison.pairs(stored)) {
-            if (!comparisons.isEmpty()) { line(""); }
- comparisons.add(Comparison.of(pair));
+            if (!comparisons.isEmpty()) {
+                line("");
+            }
+            comparisons.add(Comparison.of(pair));
             print(comparisons.get(comparisons.size() - 1));
-            if (stored.size() > 1) { printTable(new TreeMap<>(Map.of("A", pair.first(), "B", pair.second()))); }
+            if (stored.size() > 1) {
+                printTable(new TreeMap<>(Map.of("A", pair.first(), "B", pair.second())));
+            }
         }
         if (stored.size() == 1) {
             Map<String, Comparison.Side> variants = new LinkedHashMap<>();
-            comparisons.stream().flatMap(one -> Stream.of(one.first(), one.second())).forEach(side -> variants.put(side.variant().name(), side));
+            comparisons.stream()
+                    .flatMap(one -> Stream.of(one.first(), one.second()))
+                    .forEach(side -> variants.put(side.variant().name(), side));
             printTable(variants);
         }
         if (out != null && file != null && page != null) {
@@ -122,8 +119,11 @@ public final class CompareCommand extends Subcommand {
     }
 
     private void printTable(Map<String, Comparison.Side> sides) throws IOException {
-        ComparedNumbers.ofStored(sides).ifPresentOrElse(table -> FittedTable.print(table, terminal()),
-                () -> say("These runs cannot be repeated here for a table; result.json has their numbers."));
+        ComparedNumbers.ofStored(sides)
+                .ifPresentOrElse(
+                        table -> FittedTable.print(table, terminal()),
+                        () -> say(
+                                "These runs cannot be repeated here for a table; result.json has their numbers."));
     }
 
     private static String run(StoredResult result) {

@@ -1,21 +1,15 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.cli.terminal.Layout;
-
-import java.util.LinkedHashMap;
-
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
-import dev.anachron.run.Judgement;
 import dev.anachron.run.replay.TraceDivergence;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Prints a comparison of two runs, A and B. */
@@ -60,8 +54,6 @@ final class ComparisonText {
         }
     }
 
-
-
     /** Prints only the rows whose values differ. */
     void differences(String title, Map<String, String> first, Map<String, String> second) {
         List<String> names = Stream.concat(first.keySet().stream(), second.keySet().stream())
@@ -72,12 +64,16 @@ final class ComparisonText {
             line("  " + title + ": the same");
         }
         Map<String, String> byChange = new LinkedHashMap<>();
-        names.forEach(name -> byChange.merge(first.getOrDefault(name, NOT_ASKED) + " → " + terminal.bold(second.getOrDefault(name, NOT_ASKED)),
-                name, (some, next) -> some + ", " + next));
-        if (!names.isEmpty()) { line("  " + title + ": A → B"); }
+        names.forEach(name -> byChange.merge(
+                first.getOrDefault(name, NOT_ASKED) + " → "
+                        + terminal.bold(second.getOrDefault(name, NOT_ASKED)),
+                name,
+                (some, next) -> some + ", " + next));
+        if (!names.isEmpty()) {
+            line("  " + title + ": A → B");
+        }
         byChange.forEach((change, same) -> line("    " + same + ": " + change));
     }
-
 
     void line(String text) {
         Layout.wrapping(terminal).indented(text);

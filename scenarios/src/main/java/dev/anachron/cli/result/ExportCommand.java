@@ -93,7 +93,10 @@ public final class ExportCommand extends Subcommand {
                 .filter(one -> one.name().equals(format))
                 .findFirst()
                 .orElseThrow(() -> usage(
-                        format.isEmpty() ? "missing --format; expected " + Nearest.oneOf(names) : "unknown format '" + format + "'" + Nearest.expectation(format, names)));
+                        format.isEmpty()
+                                ? "missing --format; expected " + Nearest.oneOf(names)
+                                : "unknown format '" + format + "'"
+                                        + Nearest.expectation(format, names)));
     }
 
     private static void print(Content content, PrintWriter to) throws CannotWriteException {

@@ -38,7 +38,12 @@ final class Partings {
     }
 
     private void firstLine(String who, List<TraceLine> lines) {
-        Layout.wrapping(terminal).line("    " + terminal.bold(who) + "  ", lines.isEmpty() ? "(the trace ends here)" : lines.get(0).toString().strip());
+        Layout.wrapping(terminal)
+                .line(
+                        "    " + terminal.bold(who) + "  ",
+                        lines.isEmpty()
+                                ? "(the trace ends here)"
+                                : lines.get(0).toString().strip());
     }
 
     private void lines(String who, List<TraceLine> lines) {

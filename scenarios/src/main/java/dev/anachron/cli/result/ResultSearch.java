@@ -36,7 +36,9 @@ public final class ResultSearch {
 
     /** Whether it is no file, but the name of a scenario in the catalogue or with results. */
     private static boolean isName(Path given) {
-        return !Files.exists(given) && (new Library().names().contains(given.toString()) || !resultsIn(Path.of("out").resolve(given)).isEmpty());
+        return !Files.exists(given)
+                && (new Library().names().contains(given.toString())
+                        || !resultsIn(Path.of("out").resolve(given)).isEmpty());
     }
 
     static StoredResult from(Path given) throws DamagedResultException {

@@ -26,7 +26,11 @@ import picocli.CommandLine.Parameters;
         description = "Runs every test in a folder and its subfolders, and reports every"
                 + " difference.")
 public final class TestCommand extends Subcommand {
-    @Parameters(paramLabel = "DIR", arity = "0..1", defaultValue = "tests", description = "A folder with tests; tests by default.")
+    @Parameters(
+            paramLabel = "DIR",
+            arity = "0..1",
+            defaultValue = "tests",
+            description = "A folder with tests; tests by default.")
     Path folder;
 
     @Option(

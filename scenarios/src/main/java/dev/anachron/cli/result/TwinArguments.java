@@ -1,9 +1,8 @@
 package dev.anachron.cli.result;
 
-import dev.anachron.cli.terminal.FittedTable;
-
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Verdict;
+import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
@@ -90,10 +89,14 @@ final class TwinArguments {
                 verdicts(twin.first(), twin.second()),
                 verdicts(twin.second(), twin.first()));
         text.differences("numbers", measures(twin, Effect::first), measures(twin, Effect::second));
- FittedTable.print(twin.table(), terminal);
+        FittedTable.print(twin.table(), terminal);
         text.line("One seed proves no cure, since any change can shift the timing. To try many:");
-        terminal.out().println("  " + OutcomeText.sweep(
-                        String.valueOf(scenario), twin.second().variant().name(), sets));
+        terminal.out()
+                .println("  "
+                        + OutcomeText.sweep(
+                                String.valueOf(scenario),
+                                twin.second().variant().name(),
+                                sets));
         return twin.same();
     }
 
@@ -119,7 +122,9 @@ final class TwinArguments {
 
     private static Map<String, String> measures(Twin twin, Function<Effect, Measurement> side) {
         Map<String, String> shown = new LinkedHashMap<>();
-        for (Effect effect : twin.effects().stream().filter(one -> twin.first().variant().expects(one.measure())).toList()) {
+        for (Effect effect : twin.effects().stream()
+                .filter(one -> twin.first().variant().expects(one.measure()))
+                .toList()) {
             Measurement result = side.apply(effect);
             shown.put(
                     effect.measure(),

@@ -48,9 +48,11 @@ public final class ShortTranscript {
         layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows more."));
         // A reader who changes a setting is usually trying a remedy.
- if (report.sets().isEmpty() && report.variants().stream().flatMap(one -> one.expectations().stream())
-                .anyMatch(one -> one.refuted()
-                        && one.expectation().demand() instanceof Expectation.Violated)) {
+        if (report.sets().isEmpty()
+                && report.variants().stream()
+                        .flatMap(one -> one.expectations().stream())
+                        .anyMatch(one -> one.refuted()
+                                && one.expectation().demand() instanceof Expectation.Violated)) {
             layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");
         }
     }

@@ -146,7 +146,8 @@ public final class Transcript {
         Share first = odds.points().get(0).violated();
         Field chance = new Field(
                 "chance",
-                odds.promise() + ": it happened in " + first.count() + " of " + Counts.of(first.of(), "repetition"));
+                odds.promise() + ": it happened in " + first.count() + " of "
+                        + Counts.of(first.of(), "repetition"));
         Stream<Field> turns = odds.turns().stream()
                 .map(turn -> new Field(
                         "decided", SimTime.text(turn.before().atNanos()) + " " + turn.text()));

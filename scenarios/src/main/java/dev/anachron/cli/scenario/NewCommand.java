@@ -47,7 +47,9 @@ public final class NewCommand extends Subcommand {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z][a-z0-9]*)*");
 
     @Parameters(
-            index = "0", arity = "0..1", defaultValue = SCENARIO,
+            index = "0",
+            arity = "0..1",
+            defaultValue = SCENARIO,
             paramLabel = "KIND",
             description = "scenario (the default) or protocol; a name alone makes a scenario.")
     String kind;

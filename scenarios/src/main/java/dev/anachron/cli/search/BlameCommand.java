@@ -74,8 +74,7 @@ public final class BlameCommand extends Subcommand {
             missed.messages().forEach(message -> say("    missed    " + message.text()));
         }
         if (blame.runs() > 0) {
-            say("  Found by " + Counts.of(blame.runs(), "run")
-                    + " of the same with fewer faults.");
+            say("  Found by " + Counts.of(blame.runs(), "run") + " of the same with fewer faults.");
         }
         if (missed != null && missed.runs() > 0) {
             say("  Found by " + Counts.of(missed.runs(), "run")

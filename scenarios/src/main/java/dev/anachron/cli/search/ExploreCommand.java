@@ -1,13 +1,10 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.scenario.Setup;
-
-import dev.anachron.check.invariant.Guard;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.invariant.Guard;
 import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
@@ -25,6 +22,7 @@ import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
+import dev.anachron.scenario.Setup;
 import dev.anachron.search.explore.Bounds;
 import dev.anachron.search.explore.Bounds.Order;
 import dev.anachron.search.explore.Counterexample;
@@ -149,7 +147,7 @@ public final class ExploreCommand extends Subcommand {
         ResultFolder.check(folder, name(loaded));
         if (!json) {
             // The question is usually about answers to clients, which this search cannot judge.
- arguments.headline(terminal(), true).withoutQuestion(loaded.scenario());
+            arguments.headline(terminal(), true).withoutQuestion(loaded.scenario());
         }
         Explored explored = null;
         Explored undecided = null;
@@ -186,9 +184,15 @@ public final class ExploreCommand extends Subcommand {
         } else {
             tell(explored, loaded);
             if (found != null) {
-                tell(found, specimen, folder); } else {
- say("Answers to clients are not checked.");
- new SearchLimits(terminal(), arguments).print(explored.tested() ? Guard.PROMISES : List.of(), loaded.scenario(), loaded.scenario().variants().get(0)); }
+                tell(found, specimen, folder);
+            } else {
+                say("Answers to clients are not checked.");
+                new SearchLimits(terminal(), arguments)
+                        .print(
+                                explored.tested() ? Guard.PROMISES : List.of(),
+                                loaded.scenario(),
+                                loaded.scenario().variants().get(0));
+            }
         }
         return switch (explored.end()) {
             case COMPLETE -> undecided == null ? Exit.OK : Exit.UNDECIDED;
@@ -261,14 +265,15 @@ public final class ExploreCommand extends Subcommand {
     // Output
 
     private void tell(Explored explored, Loaded loaded) {
- line("");
- say(terminal().bold(variant(loaded)) + ", everything that can happen with at most "
+        line("");
+        say(terminal().bold(variant(loaded)) + ", everything that can happen with at most "
                 + Counts.of(timeouts, "timeout") + " and " + Counts.of(crashes, "crash", "crashes")
                 + (after == 0 ? "" : " after " + SimTime.span(after))
                 + (mix == null ? "" : " " + mix.text()) + ":");
         String met = Counts.of(explored.states(), "state") + ", up to "
                 + Counts.of(explored.depth(), "step") + " from the first";
-        say(switch (explored.end()) {
+        say(
+                switch (explored.end()) {
                     case COMPLETE ->
                         explored.tested()
                                 ? terminal().good("explored to the end")
@@ -278,16 +283,20 @@ public final class ExploreCommand extends Subcommand {
                         Objects.requireNonNull(explored.counterexample()).promise() + " is "
                                 + terminal().bad("violated") + "; found after " + met;
                     case DEPTH ->
-                        terminal().doubtful("not explored to the end") + ": no rule about nodes is broken"
-                                + " in " + met + ", and --depth allows no more steps";
+                        terminal().doubtful("not explored to the end")
+                                + ": no rule about nodes is broken" + " in " + met
+                                + ", and --depth allows no more steps";
                     case STATES ->
-                        terminal().doubtful("not explored to the end") + ": no rule about nodes is broken"
-                                + " in " + met + ", and --states allows no more states";
+                        terminal().doubtful("not explored to the end")
+                                + ": no rule about nodes is broken" + " in " + met
+                                + ", and --states allows no more states";
                 });
         Setup.Cluster cluster = loaded.scenario().variants().get(0).setup().cluster();
- if (!explored.tested() && cluster.service(cluster.shards().all().get(0)).leaderless()) {
- say(terminal().doubtful("untested") + ": the rules concern leaders and decisions, and this store had neither.");
- } else if (!explored.tested()) { say(terminal().doubtful("untested")
+        if (!explored.tested() && cluster.service(cluster.shards().all().get(0)).leaderless()) {
+            say(terminal().doubtful("untested")
+                    + ": the rules concern leaders and decisions, and this store had neither.");
+        } else if (!explored.tested()) {
+            say(terminal().doubtful("untested")
                     + ": no promise could break, since nothing was proposed and no node came to lead."
                     + (after == 0
                             ? " Begin when clients have asked for something, for example with --after"

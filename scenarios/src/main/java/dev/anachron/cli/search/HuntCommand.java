@@ -68,8 +68,11 @@ public final class HuntCommand extends Subcommand {
     @Nullable
     Integer jobs;
 
- @Option(names = "--details", description = "Also print what it varies, how often each fault struck and each promise was tested, and what no run reached.")
- boolean details;
+    @Option(
+            names = "--details",
+            description =
+                    "Also print what it varies, how often each fault struck and each promise was tested, and what no run reached.")
+    boolean details;
 
     @Override
     public Integer call() throws Exception {
@@ -178,10 +181,13 @@ public final class HuntCommand extends Subcommand {
                 text.earlier(unused);
             }
             if (all.isEmpty()) {
- new SearchLimits(terminal(), arguments).print(result.statistics().tested().keySet(), scenario, variant).stream().findFirst()
- .ifPresent(promise -> say("To hunt for that, add --promise " + promise + "."));
- }
- return result.outcome();
+                new SearchLimits(terminal(), arguments)
+                        .print(result.statistics().tested().keySet(), scenario, variant).stream()
+                                .findFirst()
+                                .ifPresent(promise ->
+                                        say("To hunt for that, add --promise " + promise + "."));
+            }
+            return result.outcome();
         }
     }
 

@@ -33,7 +33,7 @@ record HuntText(Terminal terminal, boolean details) {
     private static final int FEW_RUNS = 1_000;
 
     void begin(Scenario scenario, Scenario.Variant variant, Hunt hunt) {
-        
+
         Setup setup = variant.setup();
         line("");
         line("Hunting in " + scenario.name()
@@ -42,14 +42,18 @@ record HuntText(Terminal terminal, boolean details) {
         if (!setup.faults().isEmpty()
                 || !setup.script().isEmpty()
                 || !variant.drawn().isNothing()) {
-            line(
-                    "It draws its own faults and load, in place of those of the scenario."); }
-        if (details) { printScope(hunt); }
+            line("It draws its own faults and load, in place of those of the scenario.");
+        }
+        if (details) {
+            printScope(hunt);
+        }
         if (!hunt.unusableValues().isEmpty()) {
-            line("It leaves out these free values, which are invalid here or weaken a promise: " + ControlCharacters.escaped(String.join(", ", hunt.unusableValues())) + ".");
+            line("It leaves out these free values, which are invalid here or weaken a promise: "
+                    + ControlCharacters.escaped(String.join(", ", hunt.unusableValues())) + ".");
         }
         if (!hunt.unstated().isEmpty()) {
-            line("The protocol does not promise these here, but 'expect' or --promise names them: " + String.join(", ", hunt.unstated()) + ".");
+            line("The protocol does not promise these here, but 'expect' or --promise names them: "
+                    + String.join(", ", hunt.unstated()) + ".");
         }
         terminal.out().flush();
     }
@@ -63,8 +67,13 @@ record HuntText(Terminal terminal, boolean details) {
         }
         if (!hunt.thresholds().isEmpty()) {
             line("It also changes " + Enumerations.all(hunt.thresholds())
-                    + "; --keep thresholds prevents that."); }
- if (!hunt.unpromised().isEmpty()) { line("Not promised with these settings and levels, so judged only with --promise: " + String.join(", ", hunt.unpromised()) + "."); } }
+                    + "; --keep thresholds prevents that.");
+        }
+        if (!hunt.unpromised().isEmpty()) {
+            line("Not promised with these settings and levels, so judged only with --promise: "
+                    + String.join(", ", hunt.unpromised()) + ".");
+        }
+    }
 
     void earlier(Path folder) {
         terminal.out().println(folder + " is from an earlier hunt.");
@@ -76,8 +85,13 @@ record HuntText(Terminal terminal, boolean details) {
                 + (findings == 0 && statistics.runs() < FEW_RUNS
                         ? " That says little: many mistakes take thousands."
                         : ""));
-        if (statistics.undecided() > 0) { field("undecided", Digits.grouped(statistics.undecided()) + " runs were too long, too hard for a checker, or ended by an exception"); }
- if (statistics.runs() == 0 || !details) {
+        if (statistics.undecided() > 0) {
+            field(
+                    "undecided",
+                    Digits.grouped(statistics.undecided())
+                            + " runs were too long, too hard for a checker, or ended by an exception");
+        }
+        if (statistics.runs() == 0 || !details) {
             return;
         }
         field(
@@ -100,7 +114,6 @@ record HuntText(Terminal terminal, boolean details) {
                 statistics.tested().isEmpty()
                         ? "nothing"
                         : "in so many runs: " + counts(statistics.tested()));
-        
     }
 
     void unreached(Unreached gaps) {

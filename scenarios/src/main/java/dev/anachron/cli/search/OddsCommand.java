@@ -1,7 +1,6 @@
 package dev.anachron.cli.search;
 
 import dev.anachron.base.Counts;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.PromiseArgument;
@@ -100,8 +99,10 @@ public final class OddsCommand extends Subcommand {
         line(terminal().bold(judged.variant().name()) + ": " + odds.promise() + " "
                 + terminal().bad("violated"));
         Share first = odds.points().get(0).violated();
-        say("  It happened in " + (first.count() == first.of() ? "all " : first.count() + " of ") + Counts.of(first.of(), "repetition") + " with other random choices: " + percent(first.value()) + " ("
-                + percent(first.low()) + " to " + percent(first.high()) + ").");
+        say("  It happened in " + (first.count() == first.of() ? "all " : first.count() + " of ")
+                + Counts.of(first.of(), "repetition") + " with other random choices: "
+                + percent(first.value()) + " (" + percent(first.low()) + " to "
+                + percent(first.high()) + ").");
         odds.turns().forEach(this::print);
     }
 

@@ -1,44 +1,26 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.Findings;
 import dev.anachron.report.RunSummary;
-
+import dev.anachron.run.VariantPromises;
+import dev.anachron.run.bounded.BoundedRun;
+import dev.anachron.run.bounded.Recording;
+import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.run.bounded.RunResult;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
 
 import java.io.IOException;
-
-import java.util.Optional;
-
-import dev.anachron.cli.terminal.Layout;
-
-import dev.anachron.run.VariantPromises;
-
-import dev.anachron.check.Verdict.Status;
-
-import dev.anachron.cli.option.ScenarioArguments;
-
 import java.util.Collection;
-
-import dev.anachron.report.BrokenPromises;
-
 import java.util.List;
-
-import dev.anachron.run.bounded.Recording;
-
+import java.util.Optional;
 import java.util.stream.Stream;
-
-import dev.anachron.report.Findings;
-
-import dev.anachron.run.bounded.RunLimits;
-
-import dev.anachron.run.bounded.BoundedRun;
-
-import dev.anachron.cli.terminal.Terminal;
-
-import dev.anachron.run.bounded.RunResult;
-
-import dev.anachron.scenario.Scenario;
-
-import dev.anachron.scenario.Scenario.Variant;
 
 /** Ends a search that found nothing: says what it judged, and what a plain run of the scenario breaks nevertheless. */
 record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
@@ -46,35 +28,53 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
     private static final RunLimits LIMITS = RunLimits.ofEvents(2_000_000);
 
     /** Returns the promises that the plain run breaks and the search did not judge, the main one first. */
-    List<String> print(Collection<String> judged, Scenario scenario, Variant variant) throws IOException {
+    List<String> print(Collection<String> judged, Scenario scenario, Variant variant)
+            throws IOException {
         Layout layout = Layout.wrapping(terminal);
         layout.line("Judged: " + (judged.isEmpty() ? "nothing" : String.join(", ", judged)) + ".");
         Optional<List<String>> broken = brokenByPlainRun(scenario, variant);
-        List<String> unjudged = broken.orElse(List.of()).stream().filter(one -> !judged.contains(one)).toList();
-        List<String> missed = broken.orElse(List.of()).stream().filter(judged::contains).toList();
+        List<String> unjudged = broken.orElse(List.of()).stream()
+                .filter(one -> !judged.contains(one))
+                .toList();
+        List<String> missed =
+                broken.orElse(List.of()).stream().filter(judged::contains).toList();
         if (broken.isEmpty()) {
-            layout.line("A plain run judges more promises, but did not end soon enough to compare:");
+            layout.line(
+                    "A plain run judges more promises, but did not end soon enough to compare:");
         }
         if (!missed.isEmpty()) {
-            layout.line(terminal.bad("Not found, but broken in a plain run: " + String.join(", ", missed) + "."));
+            layout.line(terminal.bad(
+                    "Not found, but broken in a plain run: " + String.join(", ", missed) + "."));
         }
         if (!unjudged.isEmpty()) {
-            layout.line(terminal.bad("Not judged, but broken in a plain run: " + String.join(", ", unjudged) + "."));
+            layout.line(terminal.bad(
+                    "Not judged, but broken in a plain run: " + String.join(", ", unjudged) + "."));
         }
         if (broken.filter(List::isEmpty).isEmpty()) {
             boolean named = scenario.variants().size() > 1 || !arguments.variants.isEmpty();
-            terminal.out().println("  " + arguments.command("run", scenario.seed(), named ? List.of(variant.name()) : List.of()));
+            terminal.out()
+                    .println("  "
+                            + arguments.command(
+                                    "run",
+                                    scenario.seed(),
+                                    named ? List.of(variant.name()) : List.of()));
         }
         return unjudged;
     }
 
-    private static Optional<List<String>> brokenByPlainRun(Scenario scenario, Variant variant) throws IOException {
+    private static Optional<List<String>> brokenByPlainRun(Scenario scenario, Variant variant)
+            throws IOException {
         try (TraceStores stores = TraceStores.temporary()) {
-            RunResult result = new BoundedRun(variant.setup(), scenario.seed(), LIMITS, new VariantPromises(variant)).run(Recording.whole(stores));
-            return Optional.ofNullable(result.judged()).map(run -> Stream.concat(
-                            BrokenPromises.ofRunAbout(RunSummary.subjectOf(scenario), run).stream(),
-                            Findings.names(run.findings(), Status.INVALID).stream())
-                    .distinct().toList());
+            RunResult result = new BoundedRun(
+                            variant.setup(), scenario.seed(), LIMITS, new VariantPromises(variant))
+                    .run(Recording.whole(stores));
+            return Optional.ofNullable(result.judged())
+                    .map(run -> Stream.concat(
+                                    BrokenPromises.ofRunAbout(RunSummary.subjectOf(scenario), run)
+                                            .stream(),
+                                    Findings.names(run.findings(), Status.INVALID).stream())
+                            .distinct()
+                            .toList());
         }
     }
 }

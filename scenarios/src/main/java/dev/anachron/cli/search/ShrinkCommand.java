@@ -1,10 +1,7 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.base.Enumerations;
-
-import dev.anachron.trace.FaultType;
-
 import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.OutputFolder;
 import dev.anachron.cli.option.PromiseArgument;
@@ -26,6 +23,7 @@ import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Shrunk;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
+import dev.anachron.trace.FaultType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +130,7 @@ public final class ShrinkCommand extends Subcommand {
         smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
         line("");
         replacements(broken.judged(), judged).forEach(this::say);
- say("Tried " + shrunk.runs() + " scenarios"
+        say("Tried " + shrunk.runs() + " scenarios"
                 + (shrunk.complete()
                         ? ": nothing more can go."
                         : "; more of them (--runs, --patience) may find a smaller one."));
@@ -147,11 +145,17 @@ public final class ShrinkCommand extends Subcommand {
         given.variant().setup().faults().forEach(one -> added.remove(one.fault().type()));
         List<String> sentences = new ArrayList<>();
         if (!added.isEmpty()) {
-            sentences.add("New faults replace " + (given.variant().setup().faults().isEmpty() ? "the run's chance timing" : "faults or chance timing of the run")
-                    + ": " + Enumerations.all(added.stream().distinct().map(FaultType::noun).toList()) + ".");
+            sentences.add("New faults replace "
+                    + (given.variant().setup().faults().isEmpty()
+                            ? "the run's chance timing"
+                            : "faults or chance timing of the run")
+                    + ": "
+                    + Enumerations.all(
+                            added.stream().distinct().map(FaultType::noun).toList()) + ".");
         }
         if (smallest.run().seed() != given.run().seed()) {
-            sentences.add("Seed " + smallest.run().seed() + " replaces seed " + given.run().seed() + ".");
+            sentences.add("Seed " + smallest.run().seed() + " replaces seed "
+                    + given.run().seed() + ".");
         }
         return sentences;
     }

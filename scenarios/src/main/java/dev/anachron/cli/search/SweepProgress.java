@@ -10,7 +10,6 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.search.sweep.Sweep;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Summary;
-
 import dev.anachron.sweep.Tally;
 
 import java.nio.file.Path;

@@ -1,41 +1,24 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.cli.terminal.Terminal;
-
-import java.nio.file.Files;
-
-import java.util.stream.Stream;
-
-import java.util.stream.Collectors;
-
+import dev.anachron.answer.SweepAnswer;
 import dev.anachron.answer.SweepTable;
-
 import dev.anachron.base.Counts;
-
-import java.nio.file.Path;
-
-import dev.anachron.report.SearchOutcome;
-
-import dev.anachron.cli.terminal.Layout;
-
-import java.util.List;
-
 import dev.anachron.cli.terminal.FittedTable;
-
-import dev.anachron.result.SweepFolder;
-
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.view.sweep.SweepCharts;
-
+import dev.anachron.report.SearchOutcome;
+import dev.anachron.result.SweepFolder;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Curve;
-import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
-import dev.anachron.sweep.Tally.Seeds;
 import dev.anachron.sweep.Tally.ExpectationResult;
-import dev.anachron.answer.SweepAnswer;
+import dev.anachron.sweep.Tally.Seeds;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the results of a sweep: its table, its expectations, and last the command for a failing run. */
 final class SweepText {
@@ -56,20 +39,28 @@ final class SweepText {
     }
 
     void print(Path folder) {
-        layout.line(terminal.bold(summary.design().scenario()) + ", seeds " + answer.seeds() + ": " + Counts.of(summary.runs(), "run")
-                + ", Anachron " + summary.design().version());
+        layout.line(terminal.bold(summary.design().scenario()) + ", seeds " + answer.seeds() + ": "
+                + Counts.of(summary.runs(), "run") + ", Anachron "
+                + summary.design().version());
         if (!summary.variables().question().isEmpty()) {
             layout.line(summary.variables().question());
         }
-        FittedTable.print(SweepTable.of(summary, ROWS_AT_MOST, "the report has more, and sweep.csv every run"), terminal);
+        FittedTable.print(
+                SweepTable.of(
+                        summary, ROWS_AT_MOST, "the report has more, and sweep.csv every run"),
+                terminal);
         answer.caveats().forEach(caveat -> layout.line(terminal.doubtful(caveat)));
         expectations();
-        summary.tallies().stream().filter(one -> !one.failed().isEmpty() || (!one.doubts().isEmpty() && !summary.isControl(one)))
-                .limit(PROBLEMS_AT_MOST).forEach(this::problems);
+        summary.tallies().stream()
+                .filter(one -> !one.failed().isEmpty()
+                        || (!one.doubts().isEmpty() && !summary.isControl(one)))
+                .limit(PROBLEMS_AT_MOST)
+                .forEach(this::problems);
         terminal.result(folder, true);
         Stream.of(SweepCharts.first(summary), "curve", "overview")
                 .map(name -> folder.resolve(SweepFolder.CHARTS).resolve(name + ".png"))
-                .filter(Files::exists).findFirst()
+                .filter(Files::exists)
+                .findFirst()
                 .ifPresent(chart -> terminal.out().println("Chart: " + chart));
         answer.replay().ifPresent(replay -> {
             layout.line("");
@@ -79,15 +70,23 @@ final class SweepText {
     }
 
     private void expectations() {
-        List<ExpectationResult> all = summary.tallies().stream().flatMap(tally -> tally.expectations().stream()).toList();
+        List<ExpectationResult> all = summary.tallies().stream()
+                .flatMap(tally -> tally.expectations().stream())
+                .toList();
         if (all.isEmpty()) {
             return;
         }
-        long met = all.stream().filter(one -> one.outcome() == SearchOutcome.MET).count();
+        long met =
+                all.stream().filter(one -> one.outcome() == SearchOutcome.MET).count();
         layout.line(met + " of " + all.size() + " expectations met."
-                + answer.meetingExpectations().filter(text -> summary.outcome() != SearchOutcome.MET).map(text -> " " + text).orElse(""));
+                + answer.meetingExpectations()
+                        .filter(text -> summary.outcome() != SearchOutcome.MET)
+                        .map(text -> " " + text)
+                        .orElse(""));
         summary.tallies().stream()
-                .flatMap(tally -> tally.expectations().stream().filter(one -> one.outcome() != SearchOutcome.MET).map(one -> unmet(tally, one)))
+                .flatMap(tally -> tally.expectations().stream()
+                        .filter(one -> one.outcome() != SearchOutcome.MET)
+                        .map(one -> unmet(tally, one)))
                 .limit(PROBLEMS_AT_MOST)
                 .forEach(text -> layout.line("  ", text));
         if (all.size() - met > PROBLEMS_AT_MOST) {
@@ -97,22 +96,38 @@ final class SweepText {
 
     private String unmet(Tally tally, ExpectationResult result) {
         Seeds seeds = result.unmet();
-        String first = seeds.first().stream().limit(SEEDS_SHOWN).map(example -> Long.toString(example.seed())).collect(Collectors.joining(" "));
-        return answer.name(tally) + ": " + result.expected().text() + ", with " + (result.expected().sometimes() ? "some seed" : "every seed") + ": "
-                + (result.outcome() == SearchOutcome.NOT_MET ? terminal.bad("NOT MET") : terminal.doubtful("undecided"))
+        String first = seeds.first().stream()
+                .limit(SEEDS_SHOWN)
+                .map(example -> Long.toString(example.seed()))
+                .collect(Collectors.joining(" "));
+        return answer.name(tally) + ": " + result.expected().text() + ", with "
+                + (result.expected().sometimes() ? "some seed" : "every seed") + ": "
+                + (result.outcome() == SearchOutcome.NOT_MET
+                        ? terminal.bad("NOT MET")
+                        : terminal.doubtful("undecided"))
                 + " (met by " + result.met() + " of " + result.runs() + ")"
-                + (first.isEmpty() ? "" : ", not with seed " + first + (seeds.count() > SEEDS_SHOWN ? " …" : ""));
+                + (first.isEmpty()
+                        ? ""
+                        : ", not with seed " + first + (seeds.count() > SEEDS_SHOWN ? " …" : ""));
     }
 
     private void problems(Tally tally) {
         if (tally.outcome() == SearchOutcome.UNDECIDED) {
-            tally.doubts().forEach(doubt -> withExample(tally, terminal.doubtful("undecided") + ": " + doubt.text(), tally.vacuous()));
+            tally.doubts()
+                    .forEach(doubt -> withExample(
+                            tally,
+                            terminal.doubtful("undecided") + ": " + doubt.text(),
+                            tally.vacuous()));
         }
-        tally.failed().forEach((how, seeds) -> withExample(tally, terminal.bad(how) + " " + seeds.count(), seeds));
+        tally.failed()
+                .forEach((how, seeds) ->
+                        withExample(tally, terminal.bad(how) + " " + seeds.count(), seeds));
     }
 
     private void withExample(Tally tally, String text, Seeds seeds) {
         layout.line("  ", answer.name(tally) + ": " + text + (seeds.count() > 0 ? "; see" : ""));
-        seeds.first().stream().limit(1).forEach(run -> terminal.out().println("    " + run.replay()));
+        seeds.first().stream()
+                .limit(1)
+                .forEach(run -> terminal.out().println("    " + run.replay()));
     }
 }

@@ -66,15 +66,13 @@ public final class FittedTable {
                 end--;
             }
             print(columns.subList(0, end));
-            print(Stream.concat(
-                            columns.stream().limit(names),
-                            columns.stream().skip(end))
+            print(Stream.concat(columns.stream().limit(names), columns.stream().skip(end))
                     .toList());
         }
     }
 
     private boolean isWords(int column) {
-        return  table.kind(column) == Table.Kind.WORDS;
+        return table.kind(column) == Table.Kind.WORDS;
     }
 
     private boolean fits(List<Integer> columns, int room) {

@@ -1,7 +1,6 @@
 package dev.anachron.cli.terminal;
 
 import dev.anachron.base.ControlCharacters;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Simulated;
@@ -19,7 +18,7 @@ public final class Headline implements Progress {
     private final Terminal terminal;
     private final boolean heading;
     private final String title;
- private final List<String> sets;
+    private final List<String> sets;
     private final List<String> notices;
     private final ProgressLine line;
 
@@ -31,11 +30,16 @@ public final class Headline implements Progress {
      * @param sets the changes of {@code --set}
      * @param notices those of the loader
      */
-    public Headline(Terminal terminal, boolean heading, String title, List<String> sets, List<String> notices) {
+    public Headline(
+            Terminal terminal,
+            boolean heading,
+            String title,
+            List<String> sets,
+            List<String> notices) {
         this.terminal = terminal;
         this.heading = heading;
         this.title = title;
- this.sets = sets;
+        this.sets = sets;
         this.notices = notices;
         this.line = new ProgressLine(terminal);
     }
@@ -47,11 +51,15 @@ public final class Headline implements Progress {
 
     @Override
     public void begins(Scenario scenario) {
- withoutQuestion(scenario);
- if (heading && !scenario.question().isEmpty()) { Layout.wrapping(terminal).line(scenario.question()); terminal.out().flush(); } }
+        withoutQuestion(scenario);
+        if (heading && !scenario.question().isEmpty()) {
+            Layout.wrapping(terminal).line(scenario.question());
+            terminal.out().flush();
+        }
+    }
 
- /** Prints the notices and the data for a repetition. */
- public void withoutQuestion(Scenario scenario) {
+    /** Prints the notices and the data for a repetition. */
+    public void withoutQuestion(Scenario scenario) {
         notices.forEach(terminal.err()::println);
         RunSize.warn(
                 scenario.variants().stream()
@@ -59,12 +67,16 @@ public final class Headline implements Progress {
                         .sum(),
                 terminal);
         if (heading) {
-            Layout.wrapping(terminal).line(terminal.bold(title.isEmpty() ? scenario.name() : ControlCharacters.escaped(title)) + " · seed " + scenario.seed()
-                            + " · Anachron " + Version.number());
+            Layout.wrapping(terminal)
+                    .line(terminal.bold(
+                                    title.isEmpty()
+                                            ? scenario.name()
+                                            : ControlCharacters.escaped(title))
+                            + " · seed " + scenario.seed() + " · Anachron " + Version.number());
             if (!sets.isEmpty()) {
                 Layout.wrapping(terminal).line("with " + String.join(", ", sets));
             }
-            
+
             terminal.out().flush();
         }
     }

@@ -41,9 +41,11 @@ public final class Translation {
     /** An error that means that a value was not the expected one, such as Maelstrom's error 22. */
     private static final Pattern DIFFERED = Pattern.compile(
             "precondition.failed|key.does.not.exist|did.not.match|not.equal"
-                    + "|(value|cas|compare).(mismatch|differ)", Pattern.CASE_INSENSITIVE);
+                    + "|(value|cas|compare).(mismatch|differ)",
+            Pattern.CASE_INSENSITIVE);
 
- private static final Pattern NO_SUCH_KEY = Pattern.compile("key.does.not.exist", Pattern.CASE_INSENSITIVE);
+    private static final Pattern NO_SUCH_KEY =
+            Pattern.compile("key.does.not.exist", Pattern.CASE_INSENSITIVE);
 
     private final Findings findings;
     private final List<Recorded> recorded;
@@ -320,7 +322,7 @@ public final class Translation {
     private void add(Recorded one, Command command, OperationPayload said)
             throws MalformedException {
         if (foundNothing(one)) {
- add(one, command, Outcome.OK, Value.NIL);
+            add(one, command, Outcome.OK, Value.NIL);
             return;
         }
         boolean locks = one.function == Function.ACQUIRE || one.function == Function.RELEASE;
@@ -354,8 +356,12 @@ public final class Translation {
 
     /** These errors are answers: the queue is empty, or the object has no value. */
     private static boolean foundNothing(Recorded one) {
-        return one.function == Function.DEQUEUE ? ":empty".equals(one.error)
-                : one.function == Function.READ && one.outcome == Outcome.FAIL && one.error != null && NO_SUCH_KEY.matcher(one.error).find();
+        return one.function == Function.DEQUEUE
+                ? ":empty".equals(one.error)
+                : one.function == Function.READ
+                        && one.outcome == Outcome.FAIL
+                        && one.error != null
+                        && NO_SUCH_KEY.matcher(one.error).find();
     }
 
     private NodeId party(String name) {

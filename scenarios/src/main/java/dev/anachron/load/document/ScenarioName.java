@@ -1,14 +1,10 @@
 package dev.anachron.load.document;
 
-import dev.anachron.load.yaml.TreeParser;
-
-import dev.anachron.load.yaml.Problems;
-
 import dev.anachron.load.Source;
-
-import dev.anachron.load.yaml.Tree;
-
 import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.TreeParser;
 
 import java.util.List;
 
@@ -27,10 +23,10 @@ public final class ScenarioName {
 
     /** The safe name of a file, without its folder and extension. */
     public static String ofFile(String path) {
- return safe(baseName(path));
- }
+        return safe(baseName(path));
+    }
 
- private static String baseName(String path) {
+    private static String baseName(String path) {
         String file = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
         int dot = file.lastIndexOf('.');
         return dot > 0 ? file.substring(0, dot) : file;
@@ -64,7 +60,9 @@ public final class ScenarioName {
     /** The name in a scenario's text or of its file, if it is the one behind this safe name. */
     public static String asWritten(Source source, String safeName) {
         Tree root = TreeParser.parse(source, new Problems());
-        String written = root instanceof Tree.Mapping mapping ? Tree.textOf(mapping.value("name")).strip() : "";
+        String written = root instanceof Tree.Mapping mapping
+                ? Tree.textOf(mapping.value("name")).strip()
+                : "";
         String name = written.isEmpty() ? baseName(source.name()) : written;
         return safe(name).equals(safeName) ? name : safeName;
     }

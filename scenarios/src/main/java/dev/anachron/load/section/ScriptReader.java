@@ -275,9 +275,7 @@ public final class ScriptReader {
         Tree tree = fields.find("client");
         if (tree == null) {
             // An unknown key may be meant as a note, which needs no client.
-            fields.missing(
-                    fields.placeOf("client"),
-                    "'client' is missing; expected for example client: c1");
+            fields.missingKey("client", "c1");
         }
         boolean unknown = !name.isEmpty() && !parties.clients().contains(name);
         if (tree != null && unknown && parties.certain()) {

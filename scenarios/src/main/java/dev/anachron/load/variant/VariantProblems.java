@@ -26,6 +26,7 @@ public final class VariantProblems {
     private final Problems head;
     private final int variants;
     private final Map<Problem, List<Plan>> found = new LinkedHashMap<>();
+    private final Set<Problem> missingKeys = new LinkedHashSet<>();
 
     public VariantProblems(Problems head, int variants) {
         this.head = head;
@@ -35,6 +36,9 @@ public final class VariantProblems {
     public void add(Plan plan, Problems problems) {
         for (Problem problem : problems.all()) {
             found.computeIfAbsent(problem, unused -> new ArrayList<>()).add(plan);
+            if (problems.isMissingKey(problem)) {
+                missingKeys.add(problem);
+            }
         }
     }
 
@@ -50,9 +54,7 @@ public final class VariantProblems {
 
     private Problem named(Problem problem, List<Plan> plans) {
         boolean own = plans.stream().allMatch(plan -> standsIn(plan, problem));
-        if (own
-                && problem.text().contains(" is missing;")
-                && plans.stream().noneMatch(Plan::isBase)) {
+        if (own && missingKeys.contains(problem) && plans.stream().noneMatch(Plan::isBase)) {
             return new Problem(
                     problem.place(),
                     problem.text()

@@ -106,6 +106,13 @@ public final class Fields {
         }
     }
 
+    /** As {@link #missing}, for one key. */
+    public void missingKey(String key, String example) {
+        if (!hasUnknownKey) {
+            problems.missingKey(placeOf(key), key, example);
+        }
+    }
+
     public Mapping mapping() {
         return mapping;
     }
@@ -125,9 +132,7 @@ public final class Fields {
     public @Nullable Tree need(String key, String example) {
         Tree value = find(key);
         if (value == null && !isMisspelt(key)) {
-            problems.add(
-                    placeOf(key),
-                    "'" + key + "' is missing; expected for example " + key + ": " + example);
+            problems.missingKey(placeOf(key), key, example);
         }
         return value;
     }

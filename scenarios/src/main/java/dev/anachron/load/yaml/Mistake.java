@@ -7,6 +7,9 @@ public sealed interface Mistake {
     /** A key that its map does not have. */
     record UnknownKey(Tree.Entry entry, List<String> possible) implements Mistake {}
 
+    /** A required key that is not there. */
+    record MissingKey(String key) implements Mistake {}
+
     /** A list, a map or a single value in a place for another one of these. */
     record WrongShape(Tree value, String expected) implements Mistake {}
 }

@@ -171,6 +171,17 @@ public final class Problems {
         add(place, unknownText(what, name, possible, orElse));
     }
 
+    void missingKey(Place place, String key, String example) {
+        add(
+                place,
+                "'" + key + "' is missing; expected for example " + key + ": " + example,
+                new Mistake.MissingKey(key));
+    }
+
+    public boolean isMissingKey(Problem problem) {
+        return mistakes.get(problem) instanceof Mistake.MissingKey;
+    }
+
     void unknownKey(Tree.Entry entry, List<String> possible) {
         add(
                 entry.place(),

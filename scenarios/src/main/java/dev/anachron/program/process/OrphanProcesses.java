@@ -66,7 +66,7 @@ public final class OrphanProcesses {
         return more;
     }
 
-    /** While a process loads another program, its environment is empty. So it is for the system's own, which have no file. */
+    /** An empty environment means a starting program or a kernel thread, and only the program has an executable file. */
     private static boolean isStarting(Path process) {
         try {
             Files.readSymbolicLink(process.resolve("exe"));

@@ -1,9 +1,5 @@
 package dev.anachron.run.blame;
 
-import dev.anachron.explain.ShortAnswer;
-
-import dev.anachron.explain.Claim;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
@@ -17,9 +13,11 @@ import dev.anachron.check.words.MeasureWords;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.RollCall;
+import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
@@ -269,11 +267,18 @@ public record Counterfactual(
         if (limit != null || mechanism(story).isEmpty()) {
             return of(setup) == Answer.BROKEN;
         }
-        return ask(setup, List.of(symptom.promise()), Recording::whole, ended ->
-                        answer(ended.verdicts(), ended.run()) == Answer.BROKEN
-                                && mechanism(story).equals(mechanism(Explanation.of(
-                                        Objects.requireNonNull(ended.verdicts().get(symptom.promise())),
-                                        new Dossier(ended.run().history(), ended.run().trace())))))
+        return ask(
+                        setup,
+                        List.of(symptom.promise()),
+                        Recording::whole,
+                        ended -> answer(ended.verdicts(), ended.run()) == Answer.BROKEN
+                                && mechanism(story)
+                                        .equals(mechanism(Explanation.of(
+                                                Objects.requireNonNull(
+                                                        ended.verdicts().get(symptom.promise())),
+                                                new Dossier(
+                                                        ended.run().history(),
+                                                        ended.run().trace())))))
                 .orElse(false);
     }
 

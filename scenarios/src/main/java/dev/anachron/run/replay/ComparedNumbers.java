@@ -1,40 +1,24 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.answer.RunTable;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.StoredResult;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.Version;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
 
 import java.io.IOException;
-
-import java.util.Optional;
-
-import dev.anachron.answer.RunTable;
-
-import java.util.LinkedHashMap;
-
 import java.util.ArrayList;
-
+import java.util.LinkedHashMap;
 import java.util.List;
-
-import dev.anachron.result.DamagedResultException;
-
-import dev.anachron.load.InvalidScenarioException;
-
-import dev.anachron.run.Runs;
-
-import dev.anachron.run.Simulated;
-
-import dev.anachron.run.Progress;
-
-import dev.anachron.run.Judgement;
-
-import dev.anachron.result.StoredResult;
-
 import java.util.Map;
-
-import dev.anachron.scenario.Scenario;
-
-import dev.anachron.run.Version;
-
-import dev.anachron.scenario.Scenario.Variant;
+import java.util.Optional;
 
 /** The table of {@code run} for the sides of a comparison. */
 public final class ComparedNumbers {
@@ -43,13 +27,20 @@ public final class ComparedNumbers {
     /** @param sides the runs by the names of their rows */
     static RunTable of(Scenario scenario, Map<String, Simulated> sides) {
         List<Simulated> named = sides.entrySet().stream()
-                .map(side -> new Simulated(named(side.getValue().variant(), side.getKey()), side.getValue().run())).toList();
-        return RunTable.of(Runs.compose(scenario, Judgement.check(Runs.probed(named)), new Runs.Maker("", "")), false);
+                .map(side -> new Simulated(
+                        named(side.getValue().variant(), side.getKey()),
+                        side.getValue().run()))
+                .toList();
+        return RunTable.of(
+                Runs.compose(scenario, Judgement.check(Runs.probed(named)), new Runs.Maker("", "")),
+                false);
     }
 
     /** Repeats stored runs for their table. There is none if this program would not come to their results. */
-    public static Optional<RunTable> ofStored(Map<String, Comparison.Side> sides) throws IOException {
-        if (!sides.values().stream().allMatch(side -> side.result().version().equals(Version.text()))) {
+    public static Optional<RunTable> ofStored(Map<String, Comparison.Side> sides)
+            throws IOException {
+        if (!sides.values().stream()
+                .allMatch(side -> side.result().version().equals(Version.text()))) {
             return Optional.empty();
         }
         try (TraceStores stores = TraceStores.temporary()) {
@@ -57,8 +48,11 @@ public final class ComparedNumbers {
             Map<String, Simulated> runs = new LinkedHashMap<>();
             for (Map.Entry<String, Comparison.Side> side : sides.entrySet()) {
                 StoredResult.Variant stored = side.getValue().variant();
-                Scenario scenario = Replay.load(side.getValue().result(), List.of(stored.name())).scenario();
-                Simulated again = Runs.simulate(scenario, Runs.Simulator.keeping(stores), Progress.NONE).get(0);
+                Scenario scenario = Replay.load(side.getValue().result(), List.of(stored.name()))
+                        .scenario();
+                Simulated again = Runs.simulate(
+                                scenario, Runs.Simulator.keeping(stores), Progress.NONE)
+                        .get(0);
                 if (!again.run().trace().hash().equals(stored.traceHash())) {
                     return Optional.empty();
                 }
@@ -73,6 +67,16 @@ public final class ComparedNumbers {
     }
 
     private static Variant named(Variant one, String name) {
-        return new Variant(name, one.story(), one.changes(), one.setup(), one.expectations(), one.published(), one.drawn(), one.captions(), one.departures(), one.omissions());
+        return new Variant(
+                name,
+                one.story(),
+                one.changes(),
+                one.setup(),
+                one.expectations(),
+                one.published(),
+                one.drawn(),
+                one.captions(),
+                one.departures(),
+                one.omissions());
     }
 }

@@ -1,11 +1,6 @@
 package dev.anachron.run.replay;
 
 import dev.anachron.answer.RunTable;
-
-import java.util.TreeMap;
-
-import java.util.Map;
-
 import dev.anachron.check.Measurement;
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
@@ -24,7 +19,9 @@ import dev.anachron.store.TraceStores;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Two runs of a variant with the same seed, as written and with a change. All differences between
@@ -36,7 +33,11 @@ import java.util.Optional;
  * @param parting the first difference of their traces; empty if the events are equal
  */
 public record Twin(
-        Judged first, Judged second, List<String> settings, Optional<TraceDivergence> parting, RunTable table) {
+        Judged first,
+        Judged second,
+        List<String> settings,
+        Optional<TraceDivergence> parting,
+        RunTable table) {
     /**
      * A measure in both runs.
      *
@@ -54,7 +55,14 @@ public record Twin(
                     first,
                     second,
                     Difference.between(yaml(written, "as written"), yaml(changed, "changed")),
-                    TraceDivergence.of(lines(first), lines(second)), ComparedNumbers.of(written.scenario(), new TreeMap<>(Map.of("A", new Simulated(first.variant(), first.run()), "B", new Simulated(second.variant(), second.run())))));
+                    TraceDivergence.of(lines(first), lines(second)),
+                    ComparedNumbers.of(
+                            written.scenario(),
+                            new TreeMap<>(Map.of(
+                                    "A",
+                                    new Simulated(first.variant(), first.run()),
+                                    "B",
+                                    new Simulated(second.variant(), second.run())))));
         }
     }
 

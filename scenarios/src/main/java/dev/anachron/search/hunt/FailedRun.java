@@ -59,8 +59,8 @@ public record FailedRun(
     }
 
     /**
-     * Whether both may have one cause. Exceptions have if they have one line. A mistake that breaks one promise mostly goes
-     * on to break others, so runs have if they share a violation.
+     * Whether two failures may have the same cause. Two exceptions must come from the same line. Other failures must share a
+     * broken promise, since one mistake usually breaks several.
      */
     public boolean sharesCauseWith(FailedRun other) {
         boolean exceptions = symptom.kind() == Symptom.Kind.EXCEPTION

@@ -81,8 +81,8 @@ public final class ResampledRuns {
         int last = instants.length - 1;
         broken.put(last, futures); // no random choice is left, and the violation did happen
         ask(0);
- // A violation that is certain from the start has no deciding moment.
- for (int i = 1; i < EVENLY && broken.getOrDefault(0, 0) < futures; i++) {
+        // A violation that is certain from the start has no deciding moment.
+        for (int i = 1; i < EVENLY && broken.getOrDefault(0, 0) < futures; i++) {
             long atNanos = instants[last] / EVENLY * i;
             int place = Arrays.binarySearch(instants, atNanos);
             ask(place >= 0 ? place : Math.min(last, -place - 1));

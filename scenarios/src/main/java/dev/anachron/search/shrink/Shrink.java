@@ -1,10 +1,7 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.load.yaml.Quantities;
-
-import dev.anachron.base.SimTime;
-
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -13,6 +10,7 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.SingleClients;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.blame.Counterfactual;
@@ -80,21 +78,27 @@ public final class Shrink {
         Shrunk shrunk = of(loaded, judged, finding, budget, watcher, setup -> true);
         Draft longer = withAftermath(Draft.of(shrunk.yaml()));
         boolean usable = judged.findings().contains(finding)
-                && longer.setup().filter(setup -> sameFailure(judged, finding).fails(setup, longer.seed())).isPresent();
+                && longer.setup()
+                        .filter(setup -> sameFailure(judged, finding).fails(setup, longer.seed()))
+                        .isPresent();
         return usable ? new Shrunk(longer.yaml(), shrunk.runs(), shrunk.complete()) : shrunk;
     }
 
     /** A remedy may let the last request wait. So the faults end where the run did, and it goes on until that request can be answered. */
     private static Draft withAftermath(Draft smallest) {
         Setup setup = smallest.setup().orElseThrow();
-        if (setup.script().isEmpty() || setup.endsWithReads() || setup.clients().stream().anyMatch(one -> one.workload() != null)) {
+        if (setup.script().isEmpty()
+                || setup.endsWithReads()
+                || setup.clients().stream().anyMatch(one -> one.workload() != null)) {
             return smallest;
         }
-        Draft longer = smallest.with("duration", Quantities.durationText(setup.durationNanos() + SimTime.SECOND));
+        Draft longer = smallest.with(
+                "duration", Quantities.durationText(setup.durationNanos() + SimTime.SECOND));
         for (int i = 0; i < setup.faults().size(); i++) {
             Setup.PlannedFault fault = setup.faults().get(i);
             long leftNanos = setup.durationNanos() - fault.atNanos();
-            Draft ended = longer.withText("faults." + (i + 1) + ".for", Quantities.durationText(leftNanos));
+            Draft ended = longer.withText(
+                    "faults." + (i + 1) + ".for", Quantities.durationText(leftNanos));
             // A fault that is over at once takes no length.
             if (fault.forNanos() > leftNanos && ended.setup().isPresent()) {
                 longer = ended;
@@ -119,12 +123,11 @@ public final class Shrink {
             Budget budget,
             Watcher watcher,
             Predicate<Setup> allowed) {
- Test same = sameFailure(judged, finding);
- return of(
+        Test same = sameFailure(judged, finding);
+        return of(
                 first(loaded, judged.variant(), finding.checker()),
                 judged.variant().setup(),
-                (setup, seed) -> allowed.test(setup)
-                        && same.fails(setup, seed),
+                (setup, seed) -> allowed.test(setup) && same.fails(setup, seed),
                 budget,
                 watcher);
     }

@@ -1,5 +1,7 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.load.SingleClients;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -59,8 +61,7 @@ final class Shrinking {
         do {
             before = smallest().yaml();
             steps();
-            new Statements(trying).leaveOut();
-            mergeClients();
+            new Statements(trying).leaveOut(); splitGroups(); mergeClients();
             parts();
             calm();
             plain();
@@ -203,8 +204,15 @@ final class Shrinking {
         return others;
     }
 
-    /** Gives the operations of two clients to one. */
-    private void mergeClients() {
+    /** A client can be removed only if it has an entry of its own. */
+private void splitGroups() {
+ if (!smallest().steps().isEmpty() && hasGroups() && trying.take(smallest().with(frame -> SingleClients.ofAllGroups(frame, setup())))) { clients(); }
+}
+
+private boolean hasGroups() { return smallest().frame().size("clients") < setup().clients().size(); }
+
+/** Gives the operations of two clients to one. */
+    private void mergeClients() { if (hasGroups()) { return; }
         List<NodeId> clients =
                 setup().clients().stream().map(client -> client.settings().id()).toList();
         Candidate whole = smallest();
@@ -219,7 +227,7 @@ final class Shrinking {
                 }
             }
         }
-        if (trying.first(merged) >= 0) {
+        if (trying.first(merged) >= 0 && setup().clients().size() < clients.size()) {
             mergeClients();
         }
     }

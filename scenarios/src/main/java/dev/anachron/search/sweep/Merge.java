@@ -92,7 +92,8 @@ public final class Merge {
     public Summary into(Path out)
             throws CannotWriteException, IOException, InvalidScenarioException {
         String yaml = parts.get(0).scenario().text();
-        Variables variables = VariablesReader.of(new Source(parts.get(0).folder().toString(), yaml), design);
+        Variables variables =
+                VariablesReader.of(new Source(parts.get(0).folder().toString(), yaml), design);
         List<Lines> lines = new ArrayList<>();
         try (SweepFolder folder = SweepFolder.begin(out, design, false)) {
             for (StoredSweep part : parts) {

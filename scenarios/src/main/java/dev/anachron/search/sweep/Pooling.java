@@ -1,36 +1,31 @@
 package dev.anachron.search.sweep;
 
-import java.util.function.Function;
-
-import java.util.stream.Collectors;
-
 import dev.anachron.base.NodeId;
-
-import java.util.Map;
-
 import dev.anachron.report.GroupNumbers;
-
 import dev.anachron.scenario.Setup;
-
-import java.util.List;
-
-import java.util.LinkedHashMap;
-
+import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.spi.Settings;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
-import dev.anachron.scenario.Setup.ClientPlan;
 
 /** Which clients share a row in the table of a sweep. Those of different levels or regions never do. */
 enum Pooling {
-    ALL, GROUPS, REGIONS, NONE;
+    ALL,
+    GROUPS,
+    REGIONS,
+    NONE;
 
     /** The first one that suits all settings, so that they have the same rows. */
     static Pooling of(List<Setup> setups) {
         return Stream.of(values())
                 .filter(one -> setups.stream().allMatch(setup -> one.suits(setup)))
-                .findFirst().orElse(NONE);
+                .findFirst()
+                .orElse(NONE);
     }
 
     List<String> rows(Setup setup) {
@@ -40,33 +35,49 @@ enum Pooling {
     private boolean suits(Setup setup) {
         Map<String, List<ClientPlan>> rows = members(setup);
         return (this == ALL || !rows.containsKey(""))
-                && rows.values().stream().allMatch(row -> areAlike(row, true, setup) && areAlike(row, false, setup));
+                && rows.values().stream()
+                        .allMatch(row -> areAlike(row, true, setup) && areAlike(row, false, setup));
     }
 
     private Map<String, List<ClientPlan>> members(Setup setup) {
         Map<NodeId, String> groups = GroupNumbers.countedClients(setup);
         Function<ClientPlan, String> row = client -> switch (this) {
             case ALL -> "";
-            case GROUPS -> groups.getOrDefault(client.settings().id(), client.settings().id().name());
+            case GROUPS ->
+                groups.getOrDefault(
+                        client.settings().id(), client.settings().id().name());
             case REGIONS -> client.region();
             case NONE -> client.settings().id().name();
         };
-        return setup.clients().stream().collect(Collectors.groupingBy(row, LinkedHashMap::new, Collectors.toList()));
+        return setup.clients().stream()
+                .collect(Collectors.groupingBy(row, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Groups that ask different nodes are usually there to be compared, too. */
     private boolean areAlike(List<ClientPlan> clients, boolean reads, Setup setup) {
-        return clients.stream().filter(client -> sends(client, reads, setup))
-                .map(client -> List.of(
-                        reads ? client.settings().levels().reads() : client.settings().levels().writes(),
-                        client.region(),
-                        this == ALL ? List.of(client.settings().sees(), client.settings().policy(), client.settings().rules()) : List.of()))
-                .distinct().count() <= 1;
+        return clients.stream()
+                        .filter(client -> sends(client, reads, setup))
+                        .map(client -> List.of(
+                                reads
+                                        ? client.settings().levels().reads()
+                                        : client.settings().levels().writes(),
+                                client.region(),
+                                this == ALL
+                                        ? List.of(
+                                                client.settings().sees(),
+                                                client.settings().policy(),
+                                                client.settings().rules())
+                                        : List.of()))
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     private static boolean sends(ClientPlan client, boolean reads, Setup setup) {
         if (client.workload() == null) {
-            return setup.script().stream().anyMatch(step -> step.client().equals(client.settings().id()) && step.command().readsOnly() == reads);
+            return setup.script().stream()
+                    .anyMatch(step -> step.client().equals(client.settings().id())
+                            && step.command().readsOnly() == reads);
         }
         Settings settings = client.workloadSettings();
         return !settings.has("reads") || settings.share("reads") != (reads ? 0 : 1);

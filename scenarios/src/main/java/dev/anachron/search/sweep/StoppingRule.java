@@ -40,7 +40,8 @@ public record StoppingRule(double half, String unit) {
 
     boolean reached(long seeds, Variables variables, List<Tally> tallies) {
         return half > 0
-                && seeds % (number(variables).isPresent() ? SEEDS_FOR_MEANS : SEEDS_FOR_CHANCES) == 0
+                && seeds % (number(variables).isPresent() ? SEEDS_FOR_MEANS : SEEDS_FOR_CHANCES)
+                        == 0
                 && isPrecise(variables, tallies);
     }
 
@@ -57,8 +58,9 @@ public record StoppingRule(double half, String unit) {
     /** A scenario that counts errors, and plans no sweep, asks how often they happen. */
     private Optional<Measure> number(Variables variables) {
         return Optional.ofNullable(Quantity.of(variables.about()).measure())
-                .filter(one ->
-                        variables.planned() || !unit.equals("%") || !(one instanceof CountedErrors));
+                .filter(one -> variables.planned()
+                        || !unit.equals("%")
+                        || !(one instanceof CountedErrors));
     }
 
     /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */

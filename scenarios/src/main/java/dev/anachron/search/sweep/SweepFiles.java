@@ -1,11 +1,5 @@
 package dev.anachron.search.sweep;
 
-import java.util.LinkedHashMap;
-
-import dev.anachron.picture.view.sweep.SweepOverview;
-
-import java.util.Map;
-
 import dev.anachron.export.SweepCsv;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SweepView;
@@ -14,6 +8,7 @@ import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.sweep.SweepCharts;
+import dev.anachron.picture.view.sweep.SweepOverview;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.JUnitXml;
@@ -29,7 +24,9 @@ import dev.anachron.sweep.Tally.ExpectationResult;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -52,10 +49,11 @@ public final class SweepFiles {
         files.put(SweepFolder.PAGE, Content.of(ReportPage.html(SweepView.of(summary))));
         files.put(SweepFolder.TABLE, SweepCsv.of(summary, folder::lines));
         String source = SweepCharts.source(summary);
- Map<String, Drawing> charts = new LinkedHashMap<>();
- SweepOverview.of(summary, summary.variables().question()).ifPresent(grid -> charts.put("overview", grid.drawing(source)));
- SweepCharts.of(summary).forEach((name, figure) -> charts.put(name, figure.drawing(source)));
- charts.forEach((name, drawing) -> {
+        Map<String, Drawing> charts = new LinkedHashMap<>();
+        SweepOverview.of(summary, summary.variables().question())
+                .ifPresent(grid -> charts.put("overview", grid.drawing(source)));
+        SweepCharts.of(summary).forEach((name, figure) -> charts.put(name, figure.drawing(source)));
+        charts.forEach((name, drawing) -> {
             String path = SweepFolder.CHARTS + "/" + name;
             files.put(path + ".svg", Content.of(Svg.file(drawing, name)));
             if (Pictures.canPaint()) {
@@ -98,7 +96,9 @@ public final class SweepFiles {
                         name,
                         Outcome.FAILED,
                         "met with " + result.met() + " of " + result.runs() + " seeds",
-                        result.unmet().first().stream().map(Tally.Example::replay).toList());
+                        result.unmet().first().stream()
+                                .map(Tally.Example::replay)
+                                .toList());
         };
     }
 

@@ -1,9 +1,5 @@
 package dev.anachron.search.sweep;
 
-import dev.anachron.sweep.TableNumbers;
-
-import dev.anachron.report.RunSummary;
-
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
@@ -27,6 +23,7 @@ import dev.anachron.report.Caveat;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Limits;
 import dev.anachron.report.LoadNotices;
+import dev.anachron.report.RunSummary;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
@@ -48,6 +45,7 @@ import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.sweep.RunMarks;
+import dev.anachron.sweep.TableNumbers;
 import dev.anachron.trace.InsightEvents;
 
 import java.io.IOException;
@@ -77,6 +75,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     /** The client, group or region of the answer; empty for all. */
     private final String clients;
+
     private final Pooling pooling;
     private final String subject;
 
@@ -90,8 +89,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         SweepSection section = section(choices.get(0));
         this.clients = SelectedMeasure.clientsOf(section.about());
         this.pooling = Pooling.of(setups());
- this.subject = RunSummary.subjectOf(loaded().scenario());
- this.asked = Stream.concat(
+        this.subject = RunSummary.subjectOf(loaded().scenario());
+        this.asked = Stream.concat(
                         Stream.of(section.about(), "latency.read.p50", "latency.write.p50"),
                         section.also().stream())
                 .flatMap(name -> Stream.concat(
@@ -284,11 +283,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 || asked.stream()
                         .map(Measure::name)
                         .anyMatch(LoadNotices.OF_AVAILABILITY::contains);
-        List<Caveat> caveats = Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList();
+        List<Caveat> caveats =
+                Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList();
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(
                     one -> results.put(one.name(), one.measurement(judged.dossier())));
-            
         }
         SortedMap<String, Double> measures = new TreeMap<>();
         results.forEach((name, result) -> measures.put(name, result.value()));
@@ -306,7 +305,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         met.expectation().text(), met.measured(), Judgement.undecided(judged, met)))
                 .toList();
         List<String> rows = pooling.rows(judged.variant().setup());
- return new Ran(
+        return new Ran(
                 judged.run().trace().hash(),
                 judged.run().events(),
                 !judged.vacuity().isEmpty() || isIdle(judged),
@@ -322,7 +321,15 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 latencies,
                 caveats,
                 RunMarks.of(results, rows, judged.dossier()),
- TableNumbers.of(judged, rows, Stream.concat(asked.stream().map(Measure::name), judged.variant().expectations().stream().map(Expectation::subject)).toList(), subject));
+                TableNumbers.of(
+                        judged,
+                        rows,
+                        Stream.concat(
+                                        asked.stream().map(Measure::name),
+                                        judged.variant().expectations().stream()
+                                                .map(Expectation::subject))
+                                .toList(),
+                        subject));
     }
 
     private static List<String> with(Judged judged, Verdict.Status status) {

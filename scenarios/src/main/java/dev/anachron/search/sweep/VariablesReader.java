@@ -1,12 +1,12 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.answer.SweepLabels;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.experiment.Amount;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.answer.SweepLabels;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Variables;
@@ -39,7 +39,8 @@ final class VariablesReader {
                 section.about(),
                 section.also(),
                 section.isPresent(),
-                factors, name -> SweepLabels.ofQuantity(name, section.labels()));
+                factors,
+                name -> SweepLabels.ofQuantity(name, section.labels()));
     }
 
     /** A value such as {@code 150ms..300ms} counts as its lower end. */

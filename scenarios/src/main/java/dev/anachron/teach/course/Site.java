@@ -138,7 +138,8 @@ public final class Site {
         SweepCharts.of(page.summary()).values().stream()
                 .findFirst()
                 .ifPresent(curve -> curves.put(page.summary().design().scenario(), curve));
-        experiments.add(new SiteView.Experiment(file, page.question(), page.summary().design().story().text()));
+        experiments.add(new SiteView.Experiment(
+                file, page.question(), page.summary().design().story().text()));
     }
 
     /** Writes the page of a scripted lesson, after the experiments that it shows. */

@@ -185,7 +185,7 @@ class CheckTest {
                 .startsWith("Invalid: linearizable is violated.")
                 .contains("regular                    not judged")
                 .doesNotContainPattern("Strongest that held: .*(regular|safe)");
-assertThat(ran.unwrapped()).contains("p2 cas x=[1 3] → true, which found p0's write x=1");
+        assertThat(ran.unwrapped()).contains("p2 cas x=[1 3] → true, which found p0's write x=1");
     }
 
     @Test
@@ -217,8 +217,8 @@ assertThat(ran.unwrapped()).contains("p2 cas x=[1 3] → true, which found p0's 
         assertThat(ran.out().replace(folder + "/history", "history.edn")).isEqualTo("""
                 Invalid: linearizable is violated.
                 history.edn:
-                as Jepsen writes it, register, 3 operations of 2 processes on 1 object; 0 of
-                unknown outcome, 0 failed
+                  as Jepsen writes it, register, 3 operations of 2 processes on 1 object; 0 of
+                  unknown outcome, 0 failed
                 It does not say when; its events are a millisecond apart here.
 
                   linearizable                  violated

@@ -46,7 +46,8 @@ class CheckTransactionsTest {
     void aWriteSkewIsTold() throws IOException {
         Ran ran = check(SKEW);
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
-        assertThat(ran.unwrapped()).contains("transactions on registers, 2 transactions of 2 processes on 2 objects")
+        assertThat(ran.unwrapped())
+                .contains("transactions on registers, 2 transactions of 2 processes on 2 objects")
                 .contains("Strongest that held: strong-snapshot-isolation.")
                 .contains(
                         "repeatable-read violated: write skew (G2-item): T1 missed T2's write x=2,"
@@ -183,7 +184,8 @@ class CheckTransactionsTest {
     void theLevelThatIsAskedForDecides() throws IOException {
         assertThat(check(SKEW, "--level", "snapshot-isolation").code()).isEqualTo(Exit.OK);
         assertThat(check(SKEW, "--level", "serializable").code()).isEqualTo(Exit.NOT_MET);
-        assertThat(check(SKEW, "--level", "causal").unwrapped()).contains("transactional-causal  holds");
+        assertThat(check(SKEW, "--level", "causal").unwrapped())
+                .contains("transactional-causal  holds");
         Ran misspelt = check(SKEW, "--level", "serialisable");
         assertThat(misspelt.code()).isEqualTo(Exit.USAGE);
         assertThat(misspelt.err()).contains("did you mean 'serializable'?");
@@ -451,7 +453,8 @@ class CheckTransactionsTest {
                 + read.formatted(":invoke")
                 + read.formatted(":ok"));
         assertThat(ran.code()).isEqualTo(Exit.UNDECIDED);
-        assertThat(ran.unwrapped()).contains("Two transactions write y=1, in lines 1 and 2: a read");
+        assertThat(ran.unwrapped())
+                .contains("Two transactions write y=1, in lines 1 and 2: a read");
     }
 
     @Test
@@ -465,8 +468,8 @@ class CheckTransactionsTest {
         assertThat(ran.out().replace(folder + "/history", "skew.edn")).isEqualTo("""
                 Invalid: strict-serializable is violated.
                 skew.edn:
-                as Jepsen writes it, transactions on registers, 2 transactions of 2 processes on
-                2 objects; 0 of unknown outcome, 0 failed
+                  as Jepsen writes it, transactions on registers, 2 transactions of 2 processes
+                  on 2 objects; 0 of unknown outcome, 0 failed
 
                   strict-serializable                      violated
                   ├─ strong-session-serializable           violated

@@ -22,11 +22,12 @@ class ForeignHistoriesTest {
             Path.of("src/test/resources/dev/anachron/histories/verdicts.txt");
 
     private static final Pattern OPTIONS = Pattern.compile("\\[(--.*)]$");
-    private static final String LINE_BREAK_IN_SENTENCE = "(?<=.)\n(?=\\S)(?!It|history:|nothing-lost \\w+:)";
+    private static final String LINE_BREAK_IN_SENTENCE =
+            "(?<=.)\n(?=\\S)(?!It|history:|nothing-lost \\w+:)";
 
-/** Of its first line the type, and whether linearizability and what must not be lost hold. */
+    /** Of its first line the type, and whether linearizability and what must not be lost hold. */
     private static final Pattern TOLD = Pattern.compile(
-            "(?m)^history: [^,]+, ([\\w-]+), .*$|^ +(linearizable|nothing-lost) +(.*)$|^(It[^;]*);"
+            "(?m)^history:[^,]+,\\s+([\\w-]+),.*$|^ +(linearizable|nothing-lost) +(.*)$|^(It[^;]*);"
                     + "|^(?:nothing-lost \\w+: (.*)|linearizable.* violated: .*(\\(If .*|\\(That .*))$");
 
     @TestFactory
@@ -49,7 +50,9 @@ class ForeignHistoriesTest {
 
     private static List<String> told(List<String> arguments, String file) {
         Ran ran = Ran.of(arguments.toArray(String[]::new));
-        String text = (ran.out() + ran.err()).replace(file, "history").replaceAll(LINE_BREAK_IN_SENTENCE, " ");
+        String text = (ran.out() + ran.err())
+                .replace(file, "history")
+                .replaceAll(LINE_BREAK_IN_SENTENCE, " ");
         List<String> told = new ArrayList<>();
         Matcher line = TOLD.matcher(text);
         StringBuilder words = new StringBuilder("exit " + ran.code());

@@ -149,7 +149,8 @@ class PostedHistoriesTest {
     void aRepeatedIndexLeavesTheOrderOfTheFile() throws IOException {
         Ran ran = check(
                 STALE.replace(":invoke,", ":invoke, :index 1,").replace(":ok,", ":ok, :index 2,"));
-        assertThat(ran.unwrapped()).contains("Line 3 repeats :index 1, so the order of the file counts.");
+        assertThat(ran.unwrapped())
+                .contains("Line 3 repeats :index 1, so the order of the file counts.");
         assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
     }
 
@@ -196,7 +197,8 @@ class PostedHistoriesTest {
         "strong-PL-1, strong-read-uncommitted"
     })
     void ellesNamesForLevelsAreAccepted(String name, String ours) throws IOException {
-        assertThat(check(STALE_TRANSACTIONS, "--level", name).unwrapped()).contains(": " + ours + " ");
+        assertThat(check(STALE_TRANSACTIONS, "--level", name).unwrapped())
+                .contains(": " + ours + " ");
     }
 
     @Test
@@ -222,7 +224,8 @@ class PostedHistoriesTest {
         assertThat(check(timed.replace("750", "1700000000000"), "--time-unit", "s")
                         .err())
                 .contains(":4:", "expected a smaller --time-unit");
-        assertThat(check(STALE, "--time-unit", "ms").unwrapped()).contains("--time-unit has no effect");
+        assertThat(check(STALE, "--time-unit", "ms").unwrapped())
+                .contains("--time-unit has no effect");
         assertThat(check(timed, "--time-unit", "sm").code()).isEqualTo(2);
     }
 
@@ -236,7 +239,8 @@ class PostedHistoriesTest {
                 "--out",
                 result);
         Ran first = Ran.of("check", result);
-        assertThat(first.unwrapped()).contains("Not judged: local; add --variant local to judge it.");
+        assertThat(first.unwrapped())
+                .contains("Not judged: local; add --variant local to judge it.");
         assertThat(first.code()).isEqualTo(Exit.OK);
         assertThat(Ran.of("check", result, "--json").out()).contains("Not judged: local");
         Ran other = Ran.of("check", result, "--variant", "local");
@@ -262,7 +266,8 @@ class PostedHistoriesTest {
             {:process 0 :type :invoke :f :write :value 1};  T1: {:process 0 :type :ok :f :write :value 1} | 2 | :2:3: 'T1:' comes before the event
             """)
     void nothingIsPassedOverInSilence(String lines, int code, String words) throws IOException {
-        Ran ran = check(lines.replace(';', '\n') + "\n"); assertThat(ran.unwrapped() + ran.err()).contains(words);
+        Ran ran = check(lines.replace(';', '\n') + "\n");
+        assertThat(ran.unwrapped() + ran.err()).contains(words);
         assertThat(ran.code()).isEqualTo(code);
     }
 }

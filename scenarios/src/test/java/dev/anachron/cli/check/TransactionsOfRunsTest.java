@@ -108,7 +108,8 @@ class TransactionsOfRunsTest {
         String result = folder.resolve("result").toString();
         Ran.of("run", "phantom-reservation", "--no-report", "--out", result);
         assertThat(Ran.of("check", result, "--level", "repeatable-read").code()).isEqualTo(Exit.OK);
-        assertThat(Ran.of("check", result).unwrapped()).contains("serializable violated: phantom (G2)");
+        assertThat(Ran.of("check", result).unwrapped())
+                .contains("serializable violated: phantom (G2)");
         assertThat(Ran.of("check", result, "--model", "list-append").unwrapped())
                 .as("from history.edn")
                 .contains("serializable violated: phantom (G2)");

@@ -47,7 +47,8 @@ class UnusualTransactionsTest {
                 "[[:w 12345678901 1] [:w \"12345678901\" 2]]",
                 "[[:r 12345678901 nil] [:r \"12345678901\" nil]]"
                         + " => [[:r 12345678901 1] [:r \"12345678901\" 2]]"));
-        assertThat(ran.unwrapped()).contains("on 6 objects", "Strongest that held: strict-serializable.");
+        assertThat(ran.unwrapped())
+                .contains("on 6 objects", "Strongest that held: strict-serializable.");
         assertThat(check(one("[[:w :x 1] [:w \"x\" 2]]", "[[:r \"x\" nil]] => [[:r \"x\" 1]]"))
                         .unwrapped())
                 .contains("read \"x\" → 1, but no transaction wrote that");
@@ -61,7 +62,8 @@ class UnusualTransactionsTest {
                                 + " => [[:w {:b 2 :a 1} #{[2 {:y 2 :x 1}] 1}] [:append #{2 1} {:d 1 :c 1.5}]]",
                         "[[:r {:b 2, :a 1} nil] [:r #{1 2} nil]]"
                                 + " => [[:r {:a 1 :b 2} #{[2 {:x 1 :y 2}] 1}] [:r #{2 1} [{:c 1.5 :d 1}]]]"));
-        assertThat(ran.unwrapped()).contains("on 2 objects", "Strongest that held: strict-serializable.");
+        assertThat(ran.unwrapped())
+                .contains("on 2 objects", "Strongest that held: strict-serializable.");
         assertThat(check(one(
                                 "[[:w :x {:a [1 2]}] [:w :y 1]]",
                                 "[[:r :x nil]] => [[:r :x {:a [2 1]}]]"))

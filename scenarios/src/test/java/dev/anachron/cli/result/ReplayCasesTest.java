@@ -46,7 +46,8 @@ class ReplayCasesTest {
         assertThat(replay.out())
                 .containsSubsequence(
                         "got a stale read",
-                        "Broke linearizable", "Availability",
+                        "Broke linearizable",
+                        "Availability",
                         "All events were the same");
         assertThat(Ran.of("blame", result()).out()).contains("needed");
         assertThat(Ran.of("compare", "--twin", result(), "--set", "cluster.settings.heartbeat=49ms")
@@ -117,7 +118,9 @@ class ReplayCasesTest {
     @Test
     void onlyAnIncompleteProofIsCalledAnExcerpt() {
         assertThat(Ran.of("check", CASES.resolve("short-proof.edn").toString())
-                        .out().split("\\R\\R")).filteredOn(paragraph -> paragraph.contains("excerpt"))
+                        .out()
+                        .split("\\R\\R"))
+                .filteredOn(paragraph -> paragraph.contains("excerpt"))
                 .singleElement()
                 .asString()
                 .startsWith("linearizable violated");

@@ -21,8 +21,12 @@ class ExploreUpgradesTest {
     @Test
     void aStepThatIsNotExploredToTheEndDoesNotHideALaterOne() {
         Ran ran = explore("half-is-a-majority");
-        assertThat(ran.out().lines().filter(line -> line.startsWith("raft, ")))
-                .hasSize(3); assertThat(ran.unwrapped()).containsSubsequence("not explored to the end", " when n1 and n2 have version new:", "election-safety is violated; found after");
+        assertThat(ran.out().lines().filter(line -> line.startsWith("raft, "))).hasSize(3);
+        assertThat(ran.unwrapped())
+                .containsSubsequence(
+                        "not explored to the end",
+                        " when n1 and n2 have version new:",
+                        "election-safety is violated; found after");
         assertThat(ran.code()).isEqualTo(1);
     }
 

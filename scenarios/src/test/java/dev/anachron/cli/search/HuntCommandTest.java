@@ -84,7 +84,10 @@ class HuntCommandTest {
                 "hunt",
                 scenario("{ protocol: raft, nodes: 3, settings: { reads: local } }"),
                 "--runs",
-                "40", "--details", "--out", folder.resolve("none").toString());
+                "40",
+                "--details",
+                "--out",
+                folder.resolve("none").toString());
         assertThat(hunt.code()).as(hunt.err()).isZero();
         assertThat(hunt.unwrapped())
                 .contains(

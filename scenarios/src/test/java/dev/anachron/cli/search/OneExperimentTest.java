@@ -131,9 +131,10 @@ class OneExperimentTest {
     void theChartsOfAnEarlierReleaseAreRecognised() throws IOException {
         given("unfinished-reads");
         sweep("a --seeds 1");
-        for (String later : List.of(".anachron-files", "charts/overview.png", "charts/overview.svg")) {
- Files.delete(folder.resolve("a").resolve(later));
- }
+        for (String later :
+                List.of(".anachron-files", "charts/overview.png", "charts/overview.svg")) {
+            Files.delete(folder.resolve("a").resolve(later));
+        }
         Path own = put("a/charts/curve-final.svg", "mine");
         assertThat(sweep("a --seeds 1").code()).isZero();
         assertThat(own).hasContent("mine");

@@ -296,7 +296,10 @@ class SweepTest {
     void aValueThatTheVariantOverridesIsNamed() {
         Ran ran = sweep("idle", "--set", "cluster.settings.reads=local,lease");
         assertThat(ran.unwrapped())
-                .contains("‘read-index, reads = lease’ ran the very same as ‘read-index, reads = local’", "the variant sets its own").doesNotContain("‘base, reads = lease’ ran the very same");
+                .contains(
+                        "‘read-index, reads = lease’ ran the very same as ‘read-index, reads = local’",
+                        "the variant sets its own")
+                .doesNotContain("‘base, reads = lease’ ran the very same");
     }
 
     @Test

@@ -96,7 +96,7 @@ class RaftLabTest {
                 "while (term >= 0) {} | hangs",
                 "log.firstKey(); | NoSuchElementException"
             })
-    @Sample.Rows(4)
+    @Sample.OneRowIn(4)
     void aJavaProgramFailsWithItsCauseAndLine(String statement, String cause) throws Exception {
         assertThat(firstFailure(java(text -> text.replace("votes.clear();", statement))))
                 .contains(cause, "in onTimer (Raft.java:");
@@ -174,7 +174,7 @@ class RaftLabTest {
         "demands both, 2d, did not recover in time",
         "does not answer a snapshot, 5d, did not recover in time"
     })
-    @Sample.Rows({1, 4})
+    @Sample.OneRowIn(4)
     void aClassicMistakeIsNamed(String mistake, String task, String cause) throws Exception {
         assertThat(grade(changed("mistakes.txt", mistake), "ann", "--task", task)
                         .out())

@@ -160,7 +160,7 @@ class StudentProgramsTest {
         "bad-fact, did you mean 'commit'"
     })
     @Tag("long")
-    @Sample.Rows({1, 3})
+    @Sample.OneRowIn(3)
     void aMisbehavingNodeFailsOnlyItsTask(String how, String cause) throws Exception {
         assertThat(with(how, "grade lab.yaml --student a --out g"))
                 .contains("10 of 20 points", "at 0.201000s, n1 failed", cause)
@@ -233,7 +233,7 @@ class StudentProgramsTest {
                 "lin-kv --node-count 1 --key-count 1 --rate 40 --availability total refuse | Invalid. exit 1"
             })
     @Tag("long")
-    @Sample.Rows({2, 6})
+    @Sample.OneRowIn(3)
     void theVerdictIsMaelstroms(String words, String verdict) throws IOException {
         assertThat(maelstrom("-w " + words)).contains(verdict);
     }

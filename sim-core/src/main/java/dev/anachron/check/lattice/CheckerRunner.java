@@ -1,7 +1,5 @@
 package dev.anachron.check.lattice;
 
-import dev.anachron.check.session.Occasions;
-
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -10,17 +8,15 @@ import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.SeenInOrder;
 import dev.anachron.check.sequential.Sequential;
+import dev.anachron.check.session.Occasions;
 import dev.anachron.check.session.Sessions;
 import dev.anachron.history.Operation;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Judges one run with several checkers, and adds the conclusions of the {@link Lattice}. Sequential
@@ -38,7 +34,8 @@ public final class CheckerRunner {
             List.of("causal", "pram", "monotonic-reads", "read-your-writes");
 
     /** These take little time, and their violation decides the models that take long. */
-    private static final List<String> FIRST = List.of(LINEARIZABLE, "read-your-writes", "monotonic-reads");
+    private static final List<String> FIRST =
+            List.of(LINEARIZABLE, "read-your-writes", "monotonic-reads");
 
     private static final long LONG = 5_000_000;
     private static final Dossier.Question<Long> CLIENTS = run -> run.history().operations().stream()
@@ -75,25 +72,31 @@ public final class CheckerRunner {
      *
      * @param asked the promises that deserve a long search
      */
-    public static Map<String, Verdict> withReasons(List<Checker> checkers, Dossier run, Collection<String> asked) {
+    public static Map<String, Verdict> withReasons(
+            List<Checker> checkers, Dossier run, Collection<String> asked) {
         return new CheckerRunner(run, asked, true).judgeAll(checkers);
     }
 
     /** Finds the same verdicts for statistics, which need only the reasons of the promises that are asked for. */
-    public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run, Collection<String> asked) {
+    public static Map<String, Verdict> judge(
+            List<Checker> checkers, Dossier run, Collection<String> asked) {
         return new CheckerRunner(run, asked, false).judgeAll(checkers);
     }
 
     private Map<String, Verdict> judgeAll(List<Checker> checkers) {
         checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
-        for (Checker checker : checkers.stream().sorted(Comparator.comparingInt(one -> rank(one.name()))).toList()) {
+        for (Checker checker : checkers.stream()
+                .sorted(Comparator.comparingInt(one -> rank(one.name())))
+                .toList()) {
             String name = checker.name();
             String reason = implied.get(name);
             verdicts.put(name, reason == null ? search(checker) : confirm(checker, reason));
             if (reason == null && Lattice.has(name) && holds(name, verdicts)) {
                 imply(following(name, run), name);
-            } else if (name.equals(LINEARIZABLE) && verdicts.containsKey(SEQUENTIAL)
-                    && Sessions.readKnownObject(run.history()) && SeenInOrder.by(run)) {
+            } else if (name.equals(LINEARIZABLE)
+                    && verdicts.containsKey(SEQUENTIAL)
+                    && Sessions.readKnownObject(run.history())
+                    && SeenInOrder.by(run)) {
                 implied.put(SEQUENTIAL, "All operations fit the store's order.");
                 imply(Lattice.implied(SEQUENTIAL), SEQUENTIAL);
             }
@@ -115,7 +118,8 @@ public final class CheckerRunner {
             return checker.judge(run);
         }
         boolean brief = isLong && !asked.contains(order.name());
-        if ((brief || order instanceof Sequential) && Lattice.MAP.followsFromWeaker(verdicts, order.name())) {
+        if ((brief || order instanceof Sequential)
+                && Lattice.MAP.followsFromWeaker(verdicts, order.name())) {
             return Verdict.unknown("");
         }
         return (brief ? order.brief() : order).judge(run);
@@ -159,11 +163,11 @@ public final class CheckerRunner {
                 .toList();
     }
 
-
-
     private static int rank(String name) {
-        if (FIRST.contains(name)) { return FIRST.indexOf(name) - FIRST.size() - 1; }
- return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
+        if (FIRST.contains(name)) {
+            return FIRST.indexOf(name) - FIRST.size() - 1;
+        }
+        return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
     }
 
     /**

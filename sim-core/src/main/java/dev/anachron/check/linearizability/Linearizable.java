@@ -145,7 +145,7 @@ public final class Linearizable extends AbstractChecker {
     public static Set<String> registers(Dossier run) {
         Set<String> certain = new LinkedHashSet<>();
         for (Register register : run.answer(Zones.QUESTION).registers()) {
-            if (!register.settled()) {
+            if (!register.isUndecidedOrBroken()) {
                 certain.add(register.key());
             }
         }

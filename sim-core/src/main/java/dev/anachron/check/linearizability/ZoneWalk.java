@@ -41,7 +41,7 @@ final class ZoneWalk {
         recent = INITIAL;
         for (int entry = register.begin(); entry < register.end(); entry++) {
             close(register, entries.called(entry));
-            if (register.settled()) {
+            if (register.isUndecidedOrBroken()) {
                 return;
             }
             if (!entries.failed(entry)) {
@@ -80,7 +80,7 @@ final class ZoneWalk {
 
     /** Handles all returns before a moment. */
     private void close(Register register, long moment) {
-        while (!register.settled() && !open.isEmpty() && open.firstNanos() < moment) {
+        while (!register.isUndecidedOrBroken() && !open.isEmpty() && open.firstNanos() < moment) {
             int cluster = open.firstCluster();
             int entry = open.firstOperation();
             open.removeFirst();

@@ -109,7 +109,7 @@ final class Zones {
             return clash;
         }
 
-        boolean settled() {
+        boolean isUndecidedOrBroken() {
             return undecided || clash != null;
         }
     }

@@ -8,7 +8,7 @@ import dev.anachron.check.Silence;
 public final class Elections extends AbstractMeasure {
     public static final String LEADER_CHANGES = "leader-changes";
 
- public Elections() {
+    public Elections() {
         super("elections", "How many epochs (terms, views) had a leader; the shards' together.");
     }
 
@@ -23,6 +23,9 @@ public final class Elections extends AbstractMeasure {
 
     /** The elections after each shard's first one, which tables show in place of this measure. */
     public static double leaderChanges(Dossier run) {
-        return new Elections().measure(run) - run.parts().stream().filter(part -> !part.timeline().elections().isEmpty()).count();
+        return new Elections().measure(run)
+                - run.parts().stream()
+                        .filter(part -> !part.timeline().elections().isEmpty())
+                        .count();
     }
 }

@@ -1,7 +1,5 @@
 package dev.anachron.check.observed;
 
-import java.util.Comparator;
-
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -15,7 +13,7 @@ import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +85,9 @@ final class SettlingTimes {
                 .forEach(change -> acknowledgements
                         .computeIfAbsent(node(change), unused -> new ArrayList<>())
                         .add(change));
- acknowledgements.values().forEach(own -> own.sort(Comparator.comparingLong(Operation::returnedNanos)));
+        acknowledgements
+                .values()
+                .forEach(own -> own.sort(Comparator.comparingLong(Operation::returnedNanos)));
     }
 
     private static void add(Span<?> span, boolean lasting, List<Interval> times) {
@@ -189,7 +189,8 @@ final class SettlingTimes {
 
     /** An answer that arrives after a restart may have left before the crash, so only a later change shows that the node works again. */
     private boolean hasRecovered(NodeId node, Interval crash, Operation read) {
-        return acknowledged(node, crash.toNanos(), read.invokedNanos()).stream().anyMatch(change -> change.invokedNanos() >= crash.fromNanos());
+        return acknowledged(node, crash.toNanos(), read.invokedNanos()).stream()
+                .anyMatch(change -> change.invokedNanos() >= crash.fromNanos());
     }
 
     private boolean acknowledges(NodeId node, long afterNanos, long untilNanos) {
@@ -199,7 +200,8 @@ final class SettlingTimes {
     private List<Operation> acknowledged(NodeId node, long afterNanos, long untilNanos) {
         List<Operation> all = acknowledgements.getOrDefault(node, List.of());
         int first = firstIndex(all, one -> one.returnedNanos() > afterNanos);
-        return all.subList(first, Math.max(first, firstIndex(all, one -> one.returnedNanos() > untilNanos)));
+        return all.subList(
+                first, Math.max(first, firstIndex(all, one -> one.returnedNanos() > untilNanos)));
     }
 
     private static boolean hasAny(List<Long> times, long afterNanos, long untilNanos) {

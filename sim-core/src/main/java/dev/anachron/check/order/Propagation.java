@@ -34,8 +34,8 @@ public final class Propagation {
     /** The steps of all searches; only long histories with thousands of clients need more. */
     public static final long STEPS = 400_000_000;
 
- /** The steps for a verdict that was not asked for. */
- public static final long FEW_STEPS = 20_000_000;
+    /** The steps for a verdict that was not asked for. */
+    public static final long FEW_STEPS = 20_000_000;
 
     /** An edge costs as much as this many steps, which bounds their memory. */
     private static final int STEPS_PER_EDGE = 16;
@@ -44,7 +44,7 @@ public final class Propagation {
 
     private final @Nullable AmbiguousAnswers ambiguous;
     private final Answers answers;
- private final long budget;
+    private final long budget;
     private final Predecessors predecessors;
 
     /** By change, its slot, which it shares with the changes that it makes superfluous. */
@@ -82,9 +82,10 @@ public final class Propagation {
     /** A change that is due because {@code witness} saw its successor {@code seen}, perhaps {@code through} a read. */
     private record Due(int change, int seen, int witness, int through) {}
 
-    private Propagation(Dependencies on, Rule rule, @Nullable AmbiguousAnswers ambiguous, long budget) {
- this.budget = budget;
- this.on = on;
+    private Propagation(
+            Dependencies on, Rule rule, @Nullable AmbiguousAnswers ambiguous, long budget) {
+        this.budget = budget;
+        this.on = on;
         Writers writers = on.writers();
         this.ambiguous = ambiguous;
         this.answers = ambiguous == null ? on.answers() : new Answers(on, ambiguous);
@@ -118,7 +119,8 @@ public final class Propagation {
         verdict = verdict == null ? certain.circular(demanded) : verdict;
         if (verdict == null && !on.knowledge().byStore() && on.knowledge().ofSources() != null) {
             Dependencies whole = on.whole();
-            verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule), budget).lacking();
+            verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule), budget)
+                    .lacking();
         }
         return new Result(verdict, certain.tested);
     }

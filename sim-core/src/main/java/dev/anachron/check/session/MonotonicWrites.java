@@ -31,19 +31,23 @@ import org.jspecify.annotations.Nullable;
 public final class MonotonicWrites extends OrderChecker {
     private final long budget;
 
- public MonotonicWrites() { this(Propagation.STEPS); }
+    public MonotonicWrites() {
+        this(Propagation.STEPS);
+    }
 
- private MonotonicWrites(long budget) {
+    private MonotonicWrites(long budget) {
         super(
                 "monotonic-writes",
                 Asked.STORED,
                 "The changes of a client take effect in the order in which it made them, and none"
                         + " is seen without the earlier ones.");
- this.budget = budget;
- }
+        this.budget = budget;
+    }
 
- @Override
- public OrderChecker brief() { return new MonotonicWrites(Propagation.FEW_STEPS); }
+    @Override
+    public OrderChecker brief() {
+        return new MonotonicWrites(Propagation.FEW_STEPS);
+    }
 
     @Override
     public Verdict settled(Dependencies on, Verdict first) {
@@ -85,7 +89,8 @@ public final class MonotonicWrites extends OrderChecker {
         if (missing != null) {
             return missing;
         }
-        Propagation.Result propagation = Propagation.of(order, Propagation.Rule.EARLIER_CHANGES, budget);
+        Propagation.Result propagation =
+                Propagation.of(order, Propagation.Rule.EARLIER_CHANGES, budget);
         Verdict lacking = propagation.verdict();
         if (lacking != null) {
             return lacking;

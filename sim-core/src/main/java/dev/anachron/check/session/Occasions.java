@@ -1,36 +1,35 @@
 package dev.anachron.check.session;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.order.Dependencies;
-
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
-import dev.anachron.history.History;
-
-import dev.anachron.base.Value;
-
-import dev.anachron.base.Command;
-
-import java.util.function.Predicate;
-
 import java.util.List;
-
-import dev.anachron.check.Dossier;
+import java.util.function.Predicate;
 
 /** Finds, without any search, the two operations of one client by which a history could have broken a model. */
 public final class Occasions {
-    private static final List<String> OF_KNOWN_OBJECTS = List.of("sequential", "causal", "causal-convergence", "pram");
+    private static final List<String> OF_KNOWN_OBJECTS =
+            List.of("sequential", "causal", "causal-convergence", "pram");
     private static final List<String> OF_CHANGES = List.of("monotonic-writes", "consistent-prefix");
 
     /** Whether all operations are reads and writes that the store has ordered. */
     private static final Dossier.Question<Boolean> PLAIN = run -> Dependencies.isByStore(run)
-            && run.history().operations().stream().allMatch(one -> one.command() instanceof Command.Read || one.command() instanceof Command.Write);
+            && run.history().operations().stream()
+                    .allMatch(one -> one.command() instanceof Command.Read
+                            || one.command() instanceof Command.Write);
 
     private Occasions() {}
 
     /** Whether this class knows the occasions of a model. */
     public static boolean areKnown(String model) {
-        return OF_KNOWN_OBJECTS.contains(model) || OF_CHANGES.contains(model)
-                || List.of("read-your-writes", "monotonic-reads", "writes-follow-reads").contains(model);
+        return OF_KNOWN_OBJECTS.contains(model)
+                || OF_CHANGES.contains(model)
+                || List.of("read-your-writes", "monotonic-reads", "writes-follow-reads")
+                        .contains(model);
     }
 
     /** Whether the model's own checker is certain to find an occasion, too. */
@@ -47,9 +46,11 @@ public final class Occasions {
             case "read-your-writes" -> Sessions.follows(history, change, read, true);
             case "monotonic-reads" -> Sessions.follows(history, found, read, true);
             case "writes-follow-reads" -> Sessions.follows(history, found, change, false);
-            default -> OF_CHANGES.contains(model)
-                    ? Sessions.follows(history, change, change, true) && history.operations().stream().anyMatch(read)
-                    : Sessions.follows(history, found.or(change), read, true);
+            default ->
+                OF_CHANGES.contains(model)
+                        ? Sessions.follows(history, change, change, true)
+                                && history.operations().stream().anyMatch(read)
+                        : Sessions.follows(history, found.or(change), read, true);
         };
     }
 }

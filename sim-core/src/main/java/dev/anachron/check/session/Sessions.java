@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 public final class Sessions {
     private Sessions() {}
 
-
     /** Whether some client read an object that it had read or changed before. */
     public static boolean readKnownObject(History history) {
         return follows(history, any -> true, Sessions::read, true);

@@ -101,19 +101,23 @@ public final class WritesFollowReads extends OrderChecker {
 
     private final long budget;
 
- public WritesFollowReads() { this(Propagation.STEPS); }
+    public WritesFollowReads() {
+        this(Propagation.STEPS);
+    }
 
- private WritesFollowReads(long budget) {
+    private WritesFollowReads(long budget) {
         super(
                 "writes-follow-reads",
                 Asked.STORED,
                 "A change takes effect after everything that its client had read before, and is"
                         + " never seen without it.");
- this.budget = budget;
- }
+        this.budget = budget;
+    }
 
- @Override
- public OrderChecker brief() { return new WritesFollowReads(Propagation.FEW_STEPS); }
+    @Override
+    public OrderChecker brief() {
+        return new WritesFollowReads(Propagation.FEW_STEPS);
+    }
 
     @Override
     public Verdict settled(Dependencies on, Verdict first) {
@@ -148,7 +152,8 @@ public final class WritesFollowReads extends OrderChecker {
         if (missing != null) {
             return missing;
         }
-        Propagation.Result propagation = Propagation.of(made.order, Propagation.Rule.READ_CHANGES, budget);
+        Propagation.Result propagation =
+                Propagation.of(made.order, Propagation.Rule.READ_CHANGES, budget);
         Verdict lacking = propagation.verdict();
         if (lacking != null) {
             return lacking;

@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.StructureVisitor;
+import dev.anachron.base.SimpleDescriptionVisitor;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The entries and commands inside a message, a saved record or an entry of any protocol. */
-public final class Contents extends StructureVisitor {
+public final class Contents extends SimpleDescriptionVisitor {
     /** Each part with the version before it. */
     private final List<Fact.Append> parts = new ArrayList<>();
 

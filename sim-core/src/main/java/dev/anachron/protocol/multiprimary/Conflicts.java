@@ -59,7 +59,7 @@ enum Conflicts {
     },
 
     /**
-     * ReplicatedObjects are of types whose concurrent changes have the same result in any order (CRDTs; Shapiro
+     * The objects have data types whose concurrent changes give the same result in any order (CRDTs; Shapiro
      * and others, 2011).
      */
     MERGE {

@@ -74,7 +74,7 @@ class CoordinationChecksTest {
     }
 
     @Test
-    void butNotAnOlderOneThanBefore() {
+    void aClientMayNotSeeAnOlderTreeThanBefore() {
         assertThat(image(saw(10, 4, "c1-1"), saw(20, 2, "c1-0")).reason())
                 .isEqualTo(
                         "c2 saw the state of entry 2 at 0.020 s, although it had seen that of entry 4 at"
@@ -82,7 +82,7 @@ class CoordinationChecksTest {
     }
 
     @Test
-    void andNoneThatTheLogNeverMade() {
+    void aClientMayNotSeeATreeThatTheLogNeverMade() {
         assertThat(image(saw(10, 4, "c1-0", "c1-1")).reason())
                 .isEqualTo(
                         "c2 saw the state of entry 4 at 0.010 s as [ c1-0 c1-1 ], but by the log it was"
@@ -117,7 +117,7 @@ class CoordinationChecksTest {
     }
 
     @Test
-    void soIsWhetherThereIsANode() {
+    void theExistenceOfANodeIsComparedWithTheLog() {
         assertThat(image(found(10, 2, "queue/c1-0", true), found(20, 4, "queue/c1-0", false))
                         .status())
                 .isEqualTo(Status.VALID);

@@ -10,10 +10,8 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.history.Operation;
+import dev.anachron.testing.Golden;
 import dev.anachron.trace.Trace;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -87,12 +85,9 @@ class ModelsReferenceTest {
     private final StringBuilder page = new StringBuilder();
 
     @Test
-    void thePageIsWhatTheCheckersFind() throws IOException {
+    void thePageIsWhatTheCheckersFind() {
         write();
-        if ("rewrite".equals(System.getProperty("anachron.golden"))) {
-            Files.writeString(PAGE, page, StandardCharsets.UTF_8);
-        }
-        assertThat(Files.readString(PAGE, StandardCharsets.UTF_8)).isEqualTo(page.toString());
+        Golden.assertMatches(PAGE, page.toString());
     }
 
     private void write() {

@@ -122,7 +122,7 @@ class GossipSafetyTest {
     }
 
     @Test
-    void norByOperations() {
+    void primariesThatExchangeOperationsLoseNothingAndAgree() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Setups primaries = Setups.of(new MultiPrimaryProtocol(), 3)
                     .set("conflicts", "merge")

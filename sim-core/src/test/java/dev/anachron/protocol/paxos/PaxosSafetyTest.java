@@ -85,7 +85,7 @@ class PaxosSafetyTest {
 
     /** No node leads, so there is no election to judge. */
     @Example
-    void norWhereEveryNodeProposes() {
+    void nothingBreaksWhereEveryNodeProposes() {
         assertThat(broken("proposers", "all"))
                 .containsExactly(entry(
                         "election-safety", "seed 1: Nothing to judge: no node became leader."));

@@ -106,12 +106,12 @@ class PbftSafetyTest {
     }
 
     @Example
-    void norDoesATraitor() {
+    void oneTraitorBreaksNothing() {
         assertThat(brokenByAny(PbftSafetyTest::traitor)).isEmpty();
     }
 
     @Example
-    void norBothAtOnce() {
+    void aTraitorWithCrashesAndPartitionsBreaksNothing() {
         assertThat(brokenByAny(PbftSafetyTest::both)).isEmpty();
     }
 

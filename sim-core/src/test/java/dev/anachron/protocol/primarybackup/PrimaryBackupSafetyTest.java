@@ -85,13 +85,13 @@ class PrimaryBackupSafetyTest {
 
     /** One acknowledgement and a majority that promotes: of three nodes the two have one in common. */
     @Example
-    void norIsWhatOneOfTwoBackupsHas() {
+    void semiSynchronousReplicationLosesNoWrite() {
         assertThat(broken("replication", "semi-sync")).isEmpty();
     }
 
-    /** Nor does it matter how often somebody orders another primary, in the middle of all that. */
+    /** Switchovers are ordered in the middle of random faults. */
     @Example
-    void norIsItLostBySwitchovers() {
+    void switchoversLoseNoSemiSynchronousWrite() {
         assertThat(broken(seed -> {
                     Setups setups = switching(store(Stores.values("replication", "semi-sync")));
                     return RandomFaults.onto(setups, seed);

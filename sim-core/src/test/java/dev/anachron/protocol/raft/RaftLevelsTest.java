@@ -92,7 +92,7 @@ class RaftLevelsTest {
         }
 
         @Test
-        void butNotForEver() {
+        void aServerThatIsBehindStopsWaitingAfterTheSessionWait() {
             NodeBench n1 = follower("session-wait", SimTime.millis(20));
             StopWaiting patience = new StopWaiting(C1, 1, 1);
             n1.hears("c1", fresh);

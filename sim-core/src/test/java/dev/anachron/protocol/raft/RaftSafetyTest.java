@@ -79,12 +79,14 @@ class RaftSafetyTest {
     }
 
     @Property(tries = 60, seed = "20261121")
-    void soDoReadsThroughTheLog(@ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
+    void readsThroughTheLogKeepEveryPromise(
+            @ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
         assertThat(broken(run(seed, "log"), and(SAFETY, "linearizable"))).isEmpty();
     }
 
     @Property(tries = 60, seed = "20261121")
-    void soDoLeasesWhileClocksAreRight(@ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
+    void leasesKeepEveryPromiseWhileClocksAreRight(
+            @ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
         assertThat(broken(run(seed, "lease"), and(SAFETY, "linearizable"))).isEmpty();
     }
 
@@ -111,7 +113,7 @@ class RaftSafetyTest {
 
     /** The same machines, only that nobody waits for a disk: power cuts take what was promised. */
     @Example
-    void butDisksThatNobodyWaitsForDo() {
+    void answeringBeforeTheDiskHasSyncedLosesWrites() {
         int broken = 0;
         for (long seed = 1; seed <= 60; seed++) {
             Run run = onFaultyMachines(seed, SimTime.millis(200));

@@ -146,14 +146,14 @@ class SessionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"all kinds", "machines", "crashes", "links"})
-    void orHasTheLock(String kind) {
+    void whateverHappensOneClientHasTheLockAtATime(String kind) {
         assertThat(broken(seed -> trouble(kind, seed, SessionsTest::lockQueue), servedAgain(kind)))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"all kinds", "machines", "crashes", "links"})
-    void andServersAreFoundAgain(String kind) {
+    void serversAreFoundAgainAfterAnyFault(String kind) {
         assertThat(broken(seed -> trouble(kind, seed, SessionsTest::discovery), SERVED_AGAIN))
                 .isEmpty();
     }

@@ -86,19 +86,19 @@ class ZabSafetyTest {
 
     /** Processes that stop for a while, disks that are slow, full or without power. */
     @Example
-    void norDoMachinesBreakIt() {
+    void faultyMachinesBreakNothing() {
         assertThat(broken(seed -> RandomFaults.machines(three(), seed))).isEmpty();
     }
 
     /** Sixty short crashes, most of them of whoever leads. */
     @Example
-    void norDoLeadersThatComeAndGo() {
+    void repeatedCrashesOfLeadersBreakNothing() {
         assertThat(broken(seed -> RandomFaults.crashes(five().fifo(), seed))).isEmpty();
     }
 
     /** A closed connection may be reported late, twice or never. */
     @Example
-    void norDoConnectionsThatClose() {
+    void closedConnectionsBreakNothing() {
         assertThat(broken(seed -> RandomFaults.onto(
                         three().set("connections", true).set("tick", SimTime.millis(100)), seed)))
                 .isEmpty();
@@ -106,7 +106,7 @@ class ZabSafetyTest {
 
     /** It relies on order to be fast, not to be safe: messages are lost, doubled and overtaken. */
     @Example
-    void norDoLinksThatKeepNoOrder() {
+    void linksThatReorderMessagesBreakNothing() {
         assertThat(broken(seed -> RandomFaults.links(five(), seed))).isEmpty();
     }
 }

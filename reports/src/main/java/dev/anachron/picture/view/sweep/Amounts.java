@@ -1,22 +1,12 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.base.Digits;
-
-import dev.anachron.check.requests.Quantiles;
-
 import dev.anachron.base.SimTime;
-
 import dev.anachron.check.Measurement;
-
+import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.words.MeasureSentences;
-
-import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Tally;
-import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
 
 /** Writes the means of a sweep as a run writes its numbers. */
 public final class Amounts {
@@ -28,15 +18,20 @@ public final class Amounts {
             return estimate.quantity().isChance() ? "untested" : result.reason();
         }
         String number = text(estimate.quantity(), result.value());
-        return estimate.quantity().latency().isPresent() && result.atLeast() ? "> " + number : result.marked(number);
+        return estimate.quantity().latency().isPresent() && result.atLeast()
+                ? "> " + number
+                : result.marked(number);
     }
 
     public static String text(Quantity quantity, double value) {
         if (Double.isInfinite(value)) {
             return quantity.latency().isPresent() ? "no answer" : "never";
         }
-        if (quantity.unit().isEmpty()) { return count(value); }
- return quantity.latency().isPresent() ? Quantiles.Sample.of(Math.round(value * SimTime.MILLI)).text()
+        if (quantity.unit().isEmpty()) {
+            return count(value);
+        }
+        return quantity.latency().isPresent()
+                ? Quantiles.Sample.of(Math.round(value * SimTime.MILLI)).text()
                 : MeasureSentences.number(value, quantity.unit());
     }
 

@@ -30,20 +30,29 @@ final class CurveChart {
             Optional<Factor> axis,
             Map<String, List<Estimate>> lines,
             List<Estimate> compared) {
-        Axis.Numbers results = axis.map(factor -> SweepAxes.against(factor, quantity, compared)).orElseGet(() -> SweepAxes.of(quantity, compared));
+        Axis.Numbers results = axis.map(factor -> SweepAxes.against(factor, quantity, compared))
+                .orElseGet(() -> SweepAxes.of(quantity, compared));
         SweepMarks marks = new SweepMarks(true);
         int number = 0;
         for (var line : lines.entrySet()) {
             List<Estimate> known = line.getValue();
             if (axis.isPresent()) {
-                line(line.getKey(), Role.numbered(number), number % 2 == 1, known, axis.get(), results, marks);
+                line(
+                        line.getKey(),
+                        Role.numbered(number),
+                        number % 2 == 1,
+                        known,
+                        axis.get(),
+                        results,
+                        marks);
             } else {
                 row(number, known.get(0), results, marks);
             }
             number++;
         }
         return axis.isPresent()
-                ? new Figure(heading, SweepAxes.of(axis.get(), results.scale()), results, marks.all())
+                ? new Figure(
+                        heading, SweepAxes.of(axis.get(), results.scale()), results, marks.all())
                 : new Figure(
                         heading,
                         results,
@@ -51,7 +60,10 @@ final class CurveChart {
                         marks.all());
     }
 
-    static void line(String name, Role role, boolean dashed,
+    static void line(
+            String name,
+            Role role,
+            boolean dashed,
             List<Estimate> line,
             Factor axis,
             Axis.Numbers y,
@@ -79,10 +91,7 @@ final class CurveChart {
     private static void row(int lane, Estimate one, Axis.Numbers x, SweepMarks marks) {
         interval(one, Role.FIRST, lane, x, marks);
         marks.add(new Series.Labels(
-                "",
-                Role.FIRST,
-                List.of(new Series.Label(
-                        lane, Amounts.mean(one)))));
+                "", Role.FIRST, List.of(new Series.Label(lane, Amounts.mean(one)))));
     }
     /** A row for each cell, with a mark for each client's curve. */
     static Figure byClient(
@@ -109,8 +118,7 @@ final class CurveChart {
         return new Figure(heading, x, new Axis.Lanes("", rows), marks.all());
     }
 
-    static void interval(
-            Estimate one, Role role, double y, Axis.Numbers x, SweepMarks marks) {
+    static void interval(Estimate one, Role role, double y, Axis.Numbers x, SweepMarks marks) {
         marks.point(one, role, new Vertex(SweepAxes.place(one, x), y), "");
         if (one.result().isAbsent()) {
             return;

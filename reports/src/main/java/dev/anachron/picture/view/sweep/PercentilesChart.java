@@ -36,7 +36,7 @@ final class PercentilesChart {
         return lines.stream().map(line -> line.get(at)).toList();
     }
 
-    static Optional<Figure> of(Curve latency,  int most) {
+    static Optional<Figure> of(Curve latency, int most) {
         boolean reads = latency.quantity().latency().orElseThrow().reads();
         List<Estimate> cells = cells(latency);
         List<Series> series = new ArrayList<>();
@@ -48,7 +48,12 @@ final class PercentilesChart {
             all.addAll(line);
             series.add(SweepMarks.line(
                     latency.name(cell.cell())
-                            + (cell.result().failures().areMany() ? " (" + cell.result().failures().text() + ")" : 2 * cell.tally().overloaded() > cell.tally().runs() ? " (overloaded)" : ""),
+                            + (cell.result().failures().areMany()
+                                    ? " (" + cell.result().failures().text() + ")"
+                                    : 2 * cell.tally().overloaded()
+                                                    > cell.tally().runs()
+                                            ? " (overloaded)"
+                                            : ""),
                     series.size(),
                     line));
         }

@@ -26,27 +26,41 @@ final class SweepAxes {
     /** Whether the values are spread more evenly on a logarithmic axis. */
     private static boolean suitsLogarithm(Factor factor) {
         double[] values = sorted(factor);
-        return values[0] > 0 && values[values.length - 1] >= LOG_RATIO * values[0] && values.length > 2
+        return values[0] > 0
+                && values[values.length - 1] >= LOG_RATIO * values[0]
+                && values.length > 2
                 && gaps(values, Scale.LOG).getMax() < gaps(values, Scale.LINEAR).getMax();
     }
 
     /** The values have ticks of their own, if there is room for these. */
     static Axis of(Factor factor, Scale scale) {
         double[] values = sorted(factor);
-        Axis.Numbers axis = around(factor.words(), factor.unit(), scale == Scale.LOG, values[0], values[values.length - 1]);
-        return gaps(values, scale).getMin() < 1.0 / TICKS_AT_MOST ? axis : new Axis.Ticked(axis, DoubleStream.of(values).boxed().toList());
+        Axis.Numbers axis = around(
+                factor.words(),
+                factor.unit(),
+                scale == Scale.LOG,
+                values[0],
+                values[values.length - 1]);
+        return gaps(values, scale).getMin() < 1.0 / TICKS_AT_MOST
+                ? axis
+                : new Axis.Ticked(axis, DoubleStream.of(values).boxed().toList());
     }
 
     private static double[] sorted(Factor factor) {
-        return factor.numbers().values().stream().mapToDouble(one -> one).sorted().toArray();
+        return factor.numbers().values().stream()
+                .mapToDouble(one -> one)
+                .sorted()
+                .toArray();
     }
 
     /** The distances between neighbours, as shares of the whole range. */
     private static DoubleSummaryStatistics gaps(double[] sorted, Scale scale) {
         double range = scale.position(sorted[sorted.length - 1]) - scale.position(sorted[0]);
-        return IntStream.range(1, sorted.length).mapToDouble(i -> (scale.position(sorted[i]) - scale.position(sorted[i - 1])) / range).summaryStatistics();
+        return IntStream.range(1, sorted.length)
+                .mapToDouble(
+                        i -> (scale.position(sorted[i]) - scale.position(sorted[i - 1])) / range)
+                .summaryStatistics();
     }
-
 
     static Axis.Numbers of(Quantity quantity, List<Estimate> estimates) {
         return of(quantity, estimates, VERY_WIDE_RATIO);
@@ -58,15 +72,21 @@ final class SweepAxes {
 
     /** A proportional result is a straight line only if both axes are logarithmic, or neither. So the setting's axis takes this scale. */
     static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
-        return suitsLogarithm(factor) ? of(quantity, estimates, VERY_WIDE_RATIO) : linear(quantity, estimates);
+        return suitsLogarithm(factor)
+                ? of(quantity, estimates, VERY_WIDE_RATIO)
+                : linear(quantity, estimates);
     }
 
     /** @param logRatio the ratio of the greatest and the least mean from which the axis is logarithmic */
     private static Axis.Numbers of(Quantity quantity, List<Estimate> all, double logRatio) {
-        List<Estimate> estimates = all.stream().filter(one -> !one.result().isAbsent()).toList();
+        List<Estimate> estimates =
+                all.stream().filter(one -> !one.result().isAbsent()).toList();
         DoubleSummaryStatistics means = finite(estimates.stream().mapToDouble(Estimate::mean));
         double most = finite(estimates.stream().mapToDouble(Estimate::high)).getMax();
-        if (quantity.unit().equals("%") && quantity.moreIsBetter() && means.getCount() > 0 && means.getMin() > 80) {
+        if (quantity.unit().equals("%")
+                && quantity.moreIsBetter()
+                && means.getCount() > 0
+                && means.getMin() > 80) {
             return around(
                     quantity.label(),
                     "%",
@@ -84,9 +104,7 @@ final class SweepAxes {
 
         double bottom = Math.min(
                 0, finite(estimates.stream().mapToDouble(Estimate::low)).getMin());
-        boolean logarithmic = bottom == 0
-                && !quantity.unit().equals("%")
-                && spans(means, logRatio);
+        boolean logarithmic = bottom == 0 && !quantity.unit().equals("%") && spans(means, logRatio);
         return around(
                 quantity.label(),
                 quantity.unit(),

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.sweep;
 
-import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.picture.figure.Figure;
@@ -15,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,12 +30,9 @@ public final class SweepCharts {
 
     private final Map<String, Figure> charts = new LinkedHashMap<>();
     private final Summary summary;
-    
-    
 
     private SweepCharts(Summary summary) {
         this.summary = summary;
-        
     }
 
     /** By the name of their file, the answer first. */
@@ -89,7 +84,7 @@ public final class SweepCharts {
                 all.tradeOff("staleness", curves.staleness());
             }
         }
-        PercentilesChart.of(curves.latency(),  LINES_PER_CHART)
+        PercentilesChart.of(curves.latency(), LINES_PER_CHART)
                 .ifPresent(figure -> all.charts.put("percentiles", figure));
         return all.charts;
     }
@@ -117,11 +112,12 @@ public final class SweepCharts {
 
     private void curve(String name, String title, Curve curve) {
         if (curve.estimates().stream()
-                .anyMatch(one -> !one.result().isAbsent() || one.leavesRequestsOut() || one.tally().ended() < one.tally().runs())) {
+                .anyMatch(one -> !one.result().isAbsent()
+                        || one.leavesRequestsOut()
+                        || one.tally().ended() < one.tally().runs())) {
             add(
                     name,
                     title,
-                    
                     curve.lines(),
                     (heading, lines) -> CurveChart.of(
                             heading,
@@ -180,7 +176,6 @@ public final class SweepCharts {
         add(
                 "latency-" + name,
                 "Latency against " + name,
-                
                 latency.lines(),
                 (heading, lines) -> TradeOffChart.of(heading, latency, lines, other));
     }
@@ -189,7 +184,6 @@ public final class SweepCharts {
     private void add(
             String name,
             String title,
-            
             Map<String, List<Estimate>> lines,
             BiFunction<Figure.Heading, Map<String, List<Estimate>>, Figure> chart) {
         int most = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;

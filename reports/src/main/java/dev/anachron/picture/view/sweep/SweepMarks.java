@@ -1,17 +1,14 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.check.Measurement;
-
-import dev.anachron.report.BrokenPromises;
-
-import dev.anachron.sweep.Tally;
-
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Tally;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,14 +41,17 @@ final class SweepMarks {
     void point(Estimate estimate, Role role, Vertex at, String note) {
         Measurement result = estimate.result();
         boolean hasNumber = Double.isFinite(result.value());
-        if (estimate.leavesRequestsOut() && (alone || !hasNumber || result.failures().areMany())) {
+        if (estimate.leavesRequestsOut()
+                && (alone || !hasNumber || result.failures().areMany())) {
             unanswered.add(new Series.Point(at, true, ""));
         } else if (result.isAbsent()) {
             return;
         }
-        String label = hasNumber ? note : (note.isEmpty() ? "" : note + ": ") + Amounts.mean(estimate);
+        String label =
+                hasNumber ? note : (note.isEmpty() ? "" : note + ": ") + Amounts.mean(estimate);
         Shape shape = shape(estimate);
-        points.add(new Series.Points("", role, shape, List.of(new Series.Point(at, shape != Shape.CIRCLE, label))));
+        points.add(new Series.Points(
+                "", role, shape, List.of(new Series.Point(at, shape != Shape.CIRCLE, label))));
         if (alone && hasNumber) {
             brokenPromises(estimate, at);
         }
@@ -64,7 +64,9 @@ final class SweepMarks {
         } else if (estimate.lowerBounds() > 0) {
             return inLegend(Shape.TRIANGLE, "lower bound");
         }
-        return alone && tally.outcome() == SearchOutcome.NOT_MET ? inLegend(Shape.SQUARE, "missed an expectation") : Shape.CIRCLE;
+        return alone && tally.outcome() == SearchOutcome.NOT_MET
+                ? inLegend(Shape.SQUARE, "missed an expectation")
+                : Shape.CIRCLE;
     }
 
     private Shape inLegend(Shape shape, String name) {
@@ -97,13 +99,19 @@ final class SweepMarks {
                 (shape, name) -> all.add(new Series.Points(name, Role.PLAIN, shape, List.of())));
         if (!broken.isEmpty()) {
             all.add(new Series.Points(
-                    "broke " + common.stream().min(BrokenPromises.gravestFirst()).orElse("a promise"),
+                    "broke "
+                            + common.stream()
+                                    .min(BrokenPromises.gravestFirst())
+                                    .orElse("a promise"),
                     Role.VIOLATION,
                     Shape.HOLLOW_DIAMOND,
                     broken));
         }
-        all.addAll(Series.withMarks(
-                new Series.Points(alone ? "some requests got no answer" : "5 % or more got no answer", Role.VIOLATION, Shape.CROSS, unanswered)));
+        all.addAll(Series.withMarks(new Series.Points(
+                alone ? "some requests got no answer" : "5 % or more got no answer",
+                Role.VIOLATION,
+                Shape.CROSS,
+                unanswered)));
         return all;
     }
 

@@ -1,31 +1,22 @@
 package dev.anachron.picture.view.sweep;
 
-import java.util.Objects;
-
-import java.util.ArrayList;
-
+import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-
-import java.util.List;
-
-import java.util.Optional;
-
 import dev.anachron.picture.figure.FigureGrid;
-
-import java.util.stream.Stream;
-
+import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-
-import dev.anachron.sweep.Summary;
-import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
-import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Factor;
-import dev.anachron.sweep.Share;
-import dev.anachron.picture.figure.Axis;
-import dev.anachron.picture.figure.Series;
+import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.Summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The numbers of a sweep's table against the setting: latency above staleness, and availability below them if there was an outage. */
 public final class SweepOverview {
@@ -48,14 +39,20 @@ public final class SweepOverview {
         this.summary = summary;
         this.clients = allClients().limit(LINES_AT_MOST).toList();
         this.lines = summary.curves().answer().lines().keySet().stream()
-                .limit(summary.variables().axis().isPresent() ? Math.max(1, LINES_AT_MOST / clients.size()) : LANES_AT_MOST).toList();
+                .limit(
+                        summary.variables().axis().isPresent()
+                                ? Math.max(1, LINES_AT_MOST / clients.size())
+                                : LANES_AT_MOST)
+                .toList();
     }
 
     /** There is no overview of runs without requests. */
     public static Optional<FigureGrid> of(Summary summary, String title) {
         SweepOverview overview = new SweepOverview(summary);
         List<List<Figure>> rows = overview.rows();
-        return rows.isEmpty() ? Optional.empty() : Optional.of(new FigureGrid(title, overview.omitted(), rows));
+        return rows.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new FigureGrid(title, overview.omitted(), rows));
     }
 
     private Stream<String> allClients() {
@@ -63,14 +60,19 @@ public final class SweepOverview {
     }
 
     private String omitted() {
-        boolean whole = lines.size() == summary.curves().answer().lines().size() && clients.size() == allClients().count();
-        return whole ? "" : "Only the first settings and clients are drawn; the table has the others.";
+        boolean whole = lines.size() == summary.curves().answer().lines().size()
+                && clients.size() == allClients().count();
+        return whole
+                ? ""
+                : "Only the first settings and clients are drawn; the table has the others.";
     }
 
     private List<List<Figure>> rows() {
         List<List<Figure>> rows = new ArrayList<>();
         if (!latencies("p50").isEmpty()) {
-            rows.add(List.of(figure("median latency", latencies("p50")), figure("p99 latency", latencies("p99"))));
+            rows.add(List.of(
+                    figure("median latency", latencies("p50")),
+                    figure("p99 latency", latencies("p99"))));
         }
         List<Figure> consistency = new ArrayList<>();
         if (!sources("stale-share", "reads").isEmpty()) {
@@ -86,26 +88,46 @@ public final class SweepOverview {
         }
         Curve outage = summary.curves().ofTable("unavailable-for", "");
         if (outage.means().getMax() > 0) {
-            rows.add(List.of(figure("availability", List.of(new Source("", "", summary.curves().ofTable("availability", "")))),
+            rows.add(List.of(
+                    figure(
+                            "availability",
+                            List.of(new Source(
+                                    "", "", summary.curves().ofTable("availability", "")))),
                     figure("longest outage", List.of(new Source("", "", outage)))));
         }
         return rows;
     }
 
     private List<Source> latencies(String percentile) {
-        return Stream.concat(sources("latency.read." + percentile, "reads").stream(), sources("latency.write." + percentile, "writes").stream()).toList();
+        return Stream.concat(
+                        sources("latency.read." + percentile, "reads").stream(),
+                        sources("latency.write." + percentile, "writes").stream())
+                .toList();
     }
 
     private List<Source> sources(String measure, String kind) {
-        return clients.stream().map(name -> new Source(name, kind, summary.curves().ofTable(measure, name)))
-                .filter(one -> one.curve.estimates().stream().anyMatch(estimate -> estimate.measured() > 0)).toList();
+        return clients.stream()
+                .map(name -> new Source(name, kind, summary.curves().ofTable(measure, name)))
+                .filter(one -> one.curve.estimates().stream()
+                        .anyMatch(estimate -> estimate.measured() > 0))
+                .toList();
     }
 
     private Figure figure(String title, List<Source> sources) {
-        Quantity quantity = sources.isEmpty() ? Quantity.of("staleness.max") : sources.get(0).curve.quantity();
-        Axis.Numbers results = SweepAxes.linear(quantity,
-                sources.stream().flatMap(source -> lines.stream().flatMap(line -> estimates(source, line).stream())).toList());
-        Figure.Heading heading = new Figure.Heading(title + (results.unit().isEmpty() ? "" : " (" + results.unit() + ")"), "", title, "");
+        Quantity quantity = sources.isEmpty()
+                ? Quantity.of("staleness.max")
+                : sources.get(0).curve.quantity();
+        Axis.Numbers results = SweepAxes.linear(
+                quantity,
+                sources.stream()
+                        .flatMap(source ->
+                                lines.stream().flatMap(line -> estimates(source, line).stream()))
+                        .toList());
+        Figure.Heading heading = new Figure.Heading(
+                title + (results.unit().isEmpty() ? "" : " (" + results.unit() + ")"),
+                "",
+                title,
+                "");
         SweepMarks marks = new SweepMarks(false);
         Optional<Factor> axis = summary.variables().axis();
         for (int i = 0; i < sources.size(); i++) {
@@ -116,16 +138,26 @@ public final class SweepOverview {
                 addDots(source, 0.7 * ((i + 0.5) / sources.size() - 0.5), results, marks);
             }
         }
-        return axis.isPresent() ? new Figure(heading, SweepAxes.of(axis.get(), results.scale()), results, marks.all())
+        return axis.isPresent()
+                ? new Figure(
+                        heading, SweepAxes.of(axis.get(), results.scale()), results, marks.all())
                 : new Figure(heading, results, new Axis.Lanes("", lines), marks.all());
     }
 
     /** Among several lines, reads and writes share a colour, and the line of writes has gaps. */
-    private void addLine(Source source, String line, Factor axis, Axis.Numbers results, SweepMarks marks) {
+    private void addLine(
+            Source source, String line, Factor axis, Axis.Numbers results, SweepMarks marks) {
         boolean writes = source.kind.equals("writes");
         String owner = joined(line, source.clients);
         String name = owner.isEmpty() ? source.kind : owner;
-        CurveChart.line(owner.isEmpty() ? name : "", colour(name), writes, estimates(source, line), axis, results, marks);
+        CurveChart.line(
+                owner.isEmpty() ? name : "",
+                colour(name),
+                writes,
+                estimates(source, line),
+                axis,
+                results,
+                marks);
         if (!owner.isEmpty()) {
             marks.add(new Series.Points(owner, colour(name), Shape.CIRCLE, List.of()));
             marks.add(new Series.Line(source.kind, Role.PLAIN, false, writes, List.of()));
@@ -136,7 +168,12 @@ public final class SweepOverview {
         String name = (source.clients + " " + source.kind).strip();
         marks.add(new Series.Points(name, colour(name), Shape.CIRCLE, List.of()));
         for (int lane = 0; lane < lines.size(); lane++) {
-            CurveChart.interval(estimates(source, lines.get(lane)).get(0), colour(name), lane + offset, results, marks);
+            CurveChart.interval(
+                    estimates(source, lines.get(lane)).get(0),
+                    colour(name),
+                    lane + offset,
+                    results,
+                    marks);
         }
     }
 

@@ -52,7 +52,10 @@ final class TradeOffChart {
                         marked,
                         role,
                         at,
-                        noted && (axis.isEmpty() || named.add(Amounts.mean(across) + Amounts.mean(up)))
+                        noted
+                                        && (axis.isEmpty()
+                                                || named.add(
+                                                        Amounts.mean(across) + Amounts.mean(up)))
                                 ? axis.map(factor -> factor.value(up.cell())).orElse(line.getKey())
                                 : "");
                 if (!placed) {

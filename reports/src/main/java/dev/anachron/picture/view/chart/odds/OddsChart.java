@@ -55,8 +55,8 @@ public final class OddsChart extends AbstractChart implements Chart {
                 .filter(Turn::exact)
                 .map(turn -> new Point(vertex(turn.after()), true, words(turn)))
                 .toList();
-        Series courses = new Series.Line(
-                "repetitions in which it happened", Role.FIRST, false, false, line);
+        Series courses =
+                new Series.Line("repetitions in which it happened", Role.FIRST, false, false, line);
         Series decided = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
         return OverTime.figure(
                 run,
