@@ -35,6 +35,8 @@ record PromiseColumns(Report report) {
             "convergence",
             "durability");
 
+    static final String LINEARIZABLE = "linearizable";
+
     void addTo(OutcomeTable table) {
         add(table, "broke", one -> new Cell(brokenText(one), !broken(one).isEmpty()));
         add(table, "kept in this run", one -> Cell.of(kept(one)));
@@ -58,27 +60,42 @@ record PromiseColumns(Report report) {
 
     private String brokenText(Judged judged) {
         List<String> names = broken(judged);
+        // If only other rows named it, this row would seem to have kept it.
+        boolean alsoLinearizable = !names.contains(LINEARIZABLE)
+                && Findings.is(judged, LINEARIZABLE, Status.INVALID)
+                && brokenAnywhere().anyMatch(LINEARIZABLE::equals);
         int times = names.equals(List.of("monotonic-reads"))
                 ? SimilarViolations.backwards(judged).size()
                 : 0;
         return String.join(", ", names)
-                + (times > 1 ? " (" + Digits.grouped(times) + " times)" : "");
+                + (times > 1 ? " (" + Digits.grouped(times) + " times)" : "")
+                + (alsoLinearizable ? ", " + LINEARIZABLE : "");
     }
 
     /** The promise of the question, or else one that another variant broke, or else the strongest. */
     private String kept(Judged judged) {
-        Stream<String> brokenElsewhere = Stream.concat(
-                        Stream.of(report.main()), report.variants().stream())
-                .flatMap(one -> broken(one).stream());
         return Stream.of(
                         Stream.of(report.summary().subject()),
-                        brokenElsewhere,
+                        brokenAnywhere(),
                         USUAL.stream(),
                         asked(judged))
                 .flatMap(names -> names)
                 .filter(name -> Harm.isKept(judged, name))
                 .findFirst()
+                .map(name -> withLinearizable(name, Harm.isKept(judged, LINEARIZABLE)))
                 .orElse("");
+    }
+
+    /** Another promise alone would suggest that linearizability was not kept. */
+    static String withLinearizable(String kept, boolean linearizable) {
+        return linearizable && USUAL.indexOf(kept) > USUAL.indexOf(LINEARIZABLE)
+                ? kept + ", " + LINEARIZABLE
+                : kept;
+    }
+
+    private Stream<String> brokenAnywhere() {
+        return Stream.concat(Stream.of(report.main()), report.variants().stream())
+                .flatMap(one -> broken(one).stream());
     }
 
     private String undecided(Judged judged) {

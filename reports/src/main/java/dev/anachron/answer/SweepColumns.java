@@ -37,6 +37,7 @@ record SweepColumns(Summary summary, List<Integer> order) {
     private static final int PROMISES_AT_MOST = 3;
     private static final double NOTABLY_SKIPPED = 0.1;
     private static final double OFTEN_SKIPPED = 0.25;
+    private static final double SATURATED_PERCENT = 95;
 
     List<Tally> tallies() {
         return order.stream().map(summary.tallies()::get).toList();
@@ -69,17 +70,25 @@ record SweepColumns(Summary summary, List<Integer> order) {
                 .flatMap(curve -> tooFewSamples(curve.quantity()).stream())
                 .findFirst()
                 .ifPresent(notes::add);
+    }
+
+    /** A mean of maxima hides a rare one, so the largest gets a column if it is far above the mean in any setting. */
+    private void addLargest(OutcomeTable table, String heading, String measure) {
+        Function<Tally, Optional<Spread>> spread = tally ->
+                Optional.ofNullable(tally.measures().get(measure)).filter(one -> one.most() > 0);
+        if (any(tally ->
+                spread.apply(tally).filter(one -> one.most() > 2 * one.mean()).isPresent())) {
+            add(
+                    table,
+                    Column.number(heading),
+                    tally -> spread.apply(tally)
+                            .map(one -> (tally.lowerBounds(measure) > 0 ? "at least " : "")
+                                    + MeasureSentences.number(one.most(), "ms"))
+                            .orElse(""));
         }
+    }
 
-/** A mean of maxima hides a rare one, so the largest gets a column if it is far above the mean in any setting. */
-private void addLargest(OutcomeTable table, String heading, String measure) {
- Function<Tally, Optional<Spread>> spread = tally -> Optional.ofNullable(tally.measures().get(measure)).filter(one -> one.most() > 0);
- if (any(tally -> spread.apply(tally).filter(one -> one.most() > 2 * one.mean()).isPresent())) {
-  add(table, Column.number(heading), tally -> spread.apply(tally).map(one -> (tally.lowerBounds(measure) > 0 ? "at least " : "") + MeasureSentences.number(one.most(), "ms")).orElse(""));
- }
-}
-
-private Optional<String> tooFewSamples(Quantity quantity) {
+    private Optional<String> tooFewSamples(Quantity quantity) {
         return quantity.latency()
                 .flatMap(one -> Optional.ofNullable(one.percentile()))
                 .filter(percentile -> summary.tallies().stream()
@@ -99,8 +108,9 @@ private Optional<String> tooFewSamples(Quantity quantity) {
                 add(table, MeasureWords.label(name), curve, SweepColumns::mean);
             }
         }
-        addLargest(table, "longest outage of any run", "unavailable-for"); addLargest(table, "oldest read of any run", "staleness.max");
-if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
+        addLargest(table, "longest outage of any run", "unavailable-for");
+        addLargest(table, "oldest read of any run", "staleness.max");
+        if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
             add(
                     table,
                     Column.number(MeasureWords.label(Elections.LEADER_CHANGES)),
@@ -112,10 +122,21 @@ if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
         // store.
         boolean ofLoad = asked().stream()
                 .anyMatch(one -> LoadNotices.isOfLoad(one.quantity().name()));
-        if (any(one -> ofLoad
-                ? skipped(one) >= NOTABLY_SKIPPED
-                : skipped(one) >= OFTEN_SKIPPED && one.mean("availability") == 1)) {
+        if (any(one -> skipped(one) >= (ofLoad ? NOTABLY_SKIPPED : OFTEN_SKIPPED))) {
             add(table, Column.number("requests skipped"), one -> percent(skipped(one)));
+        }
+        // A queue may stop growing although its node is saturated.
+        for (String part : List.of("disk", "processor")) {
+            String measure = "utilisation." + part;
+            if (any(one ->
+                    one.mean(measure) >= SATURATED_PERCENT && one.overloaded() < one.runs())) {
+                add(
+                        table,
+                        Column.number("busiest " + part),
+                        one -> Double.isNaN(one.mean(measure))
+                                ? ""
+                                : percent(one.mean(measure) / 100));
+            }
         }
         add(table, Column.number("overloaded"), one -> inRuns(one.overloaded(), one.runs()));
         add(
@@ -151,7 +172,12 @@ if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
         add(
                 table,
                 Column.words("kept in these runs"),
-                one -> telling.stream().filter(one.held()::contains).findFirst().orElse(""));
+                one -> telling.stream()
+                        .filter(one.held()::contains)
+                        .findFirst()
+                        .map(name -> PromiseColumns.withLinearizable(
+                                name, one.held().contains(PromiseColumns.LINEARIZABLE)))
+                        .orElse(""));
         add(
                 table,
                 Column.words("undecided"),
@@ -166,7 +192,11 @@ if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
     private String broken(Tally tally) {
         String asked = MeasureWords.toldBy(summary.curves().answer().quantity().name());
         Map<Long, String> byCount = new LinkedHashMap<>();
-        tally.mainlyBroken().keySet().stream()
+        Stream<String> namedElsewhere = Stream.of(PromiseColumns.LINEARIZABLE)
+                .filter(name -> tally.violated().containsKey(name)
+                        && any(one -> one.mainlyBroken().containsKey(name)));
+        Stream.concat(tally.mainlyBroken().keySet().stream(), namedElsewhere)
+                .distinct()
                 .sorted(Comparator.comparing(name -> !name.equals(asked)))
                 .limit(PROMISES_AT_MOST)
                 .forEach(name -> byCount.merge(

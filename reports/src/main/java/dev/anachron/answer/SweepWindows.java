@@ -32,7 +32,8 @@ record SweepWindows(List<Tally> tallies) {
         } else {
             add(table, "measured", SweepWindows::window);
             if (known.stream().anyMatch(one -> afterElection(one) > 0)) {
-                shared.add("A later start leaves out the first election.");
+                shared.add(
+                        "A later start leaves out the first election. To compare equal times, set measure.from.");
             }
         }
         boolean oneDeadline =

@@ -73,7 +73,7 @@ public final class BlameText {
         if (missed.candidates() == 0) {
             say(" Until then no message was lost or late.");
         } else if (count == 0 && missed.preventable()) {
-            say(" No few messages would have prevented it, but all " + missed.candidates()
+            say(" No small set of messages would have prevented it, but all " + missed.candidates()
                     + " that were lost or late would have, had they come through in time.");
         } else if (count == 0) {
             say(" No message could have prevented it: it happens even if "

@@ -56,6 +56,12 @@ public record StoredResult(
             SortedSet<String> untested,
             SortedMap<String, String> numbers) {
 
+        public List<String> broken() {
+            return verdicts.keySet().stream()
+                    .filter(checker -> "invalid".equals(verdicts.get(checker)))
+                    .toList();
+        }
+
         /**
          * The verdicts in words, for a comparison with another variant. A promise that is untested
          * here and broken there counts as valid, since the other run shows that it can break.

@@ -20,6 +20,11 @@ public record Factor(
         return Objects.requireNonNull(numbers.get(cell.sets().get(index)));
     }
 
+    /** Whether the value is a protocol's time of 0 ms, which usually means "never" and so is not the shortest time. */
+    public boolean maySwitchOff(Cell cell) {
+        return path.startsWith("cluster.settings.") && unit.equals("ms") && number(cell) == 0;
+    }
+
     /** For example {@code read quorum = 3}. */
     String at(String values) {
         return words + " = " + values;

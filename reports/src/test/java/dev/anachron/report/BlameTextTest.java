@@ -64,7 +64,7 @@ class BlameTextTest {
             lost or late comes through in time.
                   | 0 | 7  | No message could have prevented it: it happens even if all 7 that were \
             lost or late come through in time.
-                  | 0 | 99 | No few messages would have prevented it, but all 99 that were lost or \
+                  | 0 | 99 | No small set of messages would have prevented it, but all 99 that were lost or \
             late would have, had they come through in time.
             3     | 0 | 7  | It would not have happened if this message had come through in time: \
             Beat from n1 to n2, which left at 3s and was lost.

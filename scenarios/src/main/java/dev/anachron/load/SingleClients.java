@@ -1,6 +1,5 @@
 package dev.anachron.load;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.load.section.ClientsReader;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Tree;
@@ -19,11 +18,15 @@ public final class SingleClients {
     private SingleClients() {}
 
     /** Splits the groups with {@code sees: round-robin}. The scenario is unchanged if it names such a group elsewhere. */
-public static Draft of(Draft draft, Setup setup) { return split(draft, setup, false); }
+    public static Draft of(Draft draft, Setup setup) {
+        return split(draft, setup, false);
+    }
 
-public static Draft ofAllGroups(Draft draft, Setup setup) { return split(draft, setup, true); }
+    public static Draft ofAllGroups(Draft draft, Setup setup) {
+        return split(draft, setup, true);
+    }
 
-private static Draft split(Draft draft, Setup setup, boolean all) {
+    private static Draft split(Draft draft, Setup setup, boolean all) {
         List<Tree> clients = new ArrayList<>();
         boolean changed = false;
         int next = 0;
@@ -32,11 +35,17 @@ private static Draft split(Draft draft, Setup setup, boolean all) {
             Tree.Mapping entry = (Tree.Mapping) Objects.requireNonNull(draft.at(path));
             int count = count(draft.text(path + ".count"), setup);
             boolean spread = draft.text(path + ".sees").equals(ClientsReader.ROUND_ROBIN);
-if (spread || (all && count > 1)) {
+            if (spread || (all && count > 1)) {
                 changed = true;
                 for (Setup.ClientPlan member : setup.clients().subList(next, next + count)) {
-                    Tree.Mapping own = entry.without("count").with(TREES.entry("name", member.settings().id().name()));
-clients.add(spread ? own.with(TREES.entry("sees", member.settings().sees().get(0).name())) : own);
+                    Tree.Mapping own = entry.without("count")
+                            .with(TREES.entry("name", member.settings().id().name()));
+                    clients.add(
+                            spread
+                                    ? own.with(TREES.entry(
+                                            "sees",
+                                            member.settings().sees().get(0).name()))
+                                    : own);
                 }
             } else {
                 clients.add(entry);

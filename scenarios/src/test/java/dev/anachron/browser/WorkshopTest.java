@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -195,16 +195,15 @@ class WorkshopTest {
 
     @Test
     void aHundredSeedsAreCountedAsASweepCountsThem(Screen screen, @TempDir Path folder) {
-        String said = Ran.of(
-                        "sweep",
-                        "dethroned-leader",
-                        "--variant",
-                        "pause",
-                        "--seeds",
-                        "1..12",
-                        "--out",
-                        folder.resolve("sweep").toString())
-                .out();
+        Ran.of(
+                "sweep",
+                "dethroned-leader",
+                "--variant",
+                "pause",
+                "--seeds",
+                "1..12",
+                "--out",
+                folder.resolve("sweep").toString());
         try (Opened opened = screen.running(screen.pages().dethroned(), "").ready()) {
             opened.until(SETTLED.formatted(0));
             Object counted = opened.page().evaluate("""
@@ -213,7 +212,9 @@ class WorkshopTest {
                       await Anachron.howOften(Anachron.experiment, 'pause', 12, now => last = now);
                       return Anachron.shareText(last.broken.get('linearizable') || 0, last.runs);
                     }""");
-            assertThat(said).containsPattern("pause +" + Pattern.quote(String.valueOf(counted)));
+            assertThat(folder.resolve("sweep/report.html"))
+                    .content(StandardCharsets.UTF_8)
+                    .contains(String.valueOf(counted));
         }
     }
 

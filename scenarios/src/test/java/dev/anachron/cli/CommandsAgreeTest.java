@@ -85,6 +85,13 @@ class CommandsAgreeTest {
     }
 
     @Test
+    void checkNamesALossThatNoHistoryShows() {
+        said("run async-failover --variant async --no-report --out ~a");
+        assertThat(said("check ~a"))
+                .containsPattern("Not judged here, but broken in the run: [^.]*durability");
+    }
+
+    @Test
     void aSweepDoesNotKeepWhatNoRunTested() {
         said("sweep " + CASES + "sweep-counts-untested.yaml --seeds 1..2 --out ~a");
         assertThat(folder.resolve("a/sweep.jsonl"))
@@ -96,7 +103,8 @@ class CommandsAgreeTest {
     @Test
     void aShrunkScenarioKeepsItsCauseAndShowsTheRemedy() {
         assertThat(said("shrink " + CASES + "shrink-swaps.yaml --seed 24 --out ~small"))
-                .contains("still believed that it led", "partition:", "3 nodes, 2 clients").doesNotContain("may find a smaller one");
+                .contains("still believed that it led", "partition:", "3 nodes, 2 clients")
+                .doesNotContain("may find a smaller one");
         assertThat(
                         said(
                                 "run ~small/scenario.yaml --set cluster.settings.reads=read-index --no-report --out ~cured"))

@@ -39,7 +39,7 @@ class ProgramIT {
 
     @Test
     void itPrintsUtf8WhereThereIsNoLocale() throws Exception {
-        Ran ran = anachron(List.of(), "run", "monotonic-reads", "--no-report");
+        Ran ran = anachron(List.of(), "run", "monotonic-reads", "--no-report", "--details");
         assertThat(ran.out()).contains("monotonic-reads · seed 11", "→");
     }
 

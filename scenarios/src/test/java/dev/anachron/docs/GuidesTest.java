@@ -78,7 +78,11 @@ class GuidesTest {
         String readme = Files.readString(Path.of("../README.md"));
         try (CommandProcess anachron = new CommandProcess(folder)) {
             assertThat(differences(
-                            "README.md", readme.substring(readme.indexOf("## Your own scenario"), readme.indexOf("## What else")), anachron))
+                            "README.md",
+                            readme.substring(
+                                    readme.indexOf("## Your own scenario"),
+                                    readme.indexOf("## What else")),
+                            anachron))
                     .isEmpty();
         }
     }

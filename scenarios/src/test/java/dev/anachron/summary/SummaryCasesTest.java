@@ -59,6 +59,7 @@ class SummaryCasesTest {
         late-hand-over         | TimeoutNow.* after it had told another node to take over. $
         script-outage          | b read x n. answered 1
         levels                 | strong reads .* 0 % bounded reads .* ms eventual reads .* 3.. s
+        retries-before-timer   | took 400 ms for c1's retry timer, 3[\\d.]+ ms for n1's timer
         names                  | answered
         """)
     void theTerminalAnswers(String name, String pattern) {

@@ -3,6 +3,7 @@ package dev.anachron.trace;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.TraceEvent.Completed;
@@ -67,6 +68,9 @@ public final class CriticalPaths {
     /** By node and by their ends. */
     private final Map<NodeId, NavigableMap<Long, Flush>> flushes = new LinkedHashMap<>();
 
+    /** By client and node, the first delivery of the client's latest request. */
+    private final Map<List<NodeId>, Delivered> requests = CausalGraph.recent();
+
     private Interval latestFlush = new Interval(0, 0);
 
     public CriticalPaths(ClusterTimeline timeline) {
@@ -111,6 +115,14 @@ public final class CriticalPaths {
                 own.pollFirstEntry();
             }
         }
+        if (event instanceof Delivered delivered
+                && delivered.message() instanceof Request request) {
+            requests.merge(
+                    List.of(request.client(), delivered.to()),
+                    delivered,
+                    (first, next) ->
+                            ((Request) first.message()).serial() < request.serial() ? next : first);
+        }
         if (event instanceof Input input) {
             handlers.add(input.number(), new Handler());
             return;
@@ -127,7 +139,8 @@ public final class CriticalPaths {
 
     /** The parts of the time from a moment to the event that was just taken, the longest first. */
     public List<Part> before(TraceEvent event, long sinceNanos) {
-        Walk walk = new Walk(sinceNanos, event.atNanos());
+        Walk walk = new Walk(
+                sinceNanos, event.atNanos(), event instanceof Completed end ? end.client() : null);
         Link link = graph.link(event instanceof Input input ? input.number() : event.cause());
         while (link != null && walk.nowNanos > sinceNanos) {
             link = walk.through(link);
@@ -160,9 +173,11 @@ public final class CriticalPaths {
     private final class Walk {
         private final Map<List<Object>, Part> parts = new LinkedHashMap<>();
         private final long sinceNanos;
+        private final @Nullable NodeId client;
         private long nowNanos;
 
-        Walk(long sinceNanos, long nowNanos) {
+        Walk(long sinceNanos, long nowNanos, @Nullable NodeId client) {
+            this.client = client;
             this.sinceNanos = sinceNanos;
             this.nowNanos = nowNanos;
         }
@@ -185,6 +200,15 @@ public final class CriticalPaths {
                                 .filter(nanos -> nanos <= fired.atNanos())
                                 .max()
                                 .orElse(0);
+                // A request cannot wait for a node's timer before it has reached that node.
+                Delivered request = client == null ? null : requests.get(List.of(client, node));
+                if (request != null
+                        && request.atNanos() > Math.max(setNanos, sinceNanos)
+                        && request.number() < fired.number()
+                        && doneNanos(request) <= nowNanos) {
+                    setter = graph.link(request.number());
+                    setNanos = doneNanos(request);
+                }
                 back(setNanos, Kind.TIMER, List.of(node), Timer.nameOf(fired.timer()));
                 return setter;
             }

@@ -140,6 +140,9 @@ public final class CheckCommand extends Subcommand {
     /** Sentences about what was passed over, and how the history was understood. */
     private final List<String> notes = new ArrayList<>();
 
+    /** The promises that the run broke, if the history is that of a result. */
+    private List<String> brokenInRun = List.of();
+
     @Override
     public Integer call() throws Exception {
         levels = levels.stream().map(LevelNames::ours).toList();
@@ -222,6 +225,14 @@ public final class CheckCommand extends Subcommand {
 
     /** Shows the verdicts, and returns the exit code. */
     private int conclude(JudgedFile judged, Terminal terminal) throws CannotWriteException {
+        List<String> unjudged = brokenInRun.stream()
+                .filter(name -> judged.findings().stream()
+                        .noneMatch(one -> one.checker().equals(name)))
+                .toList();
+        if (levels.isEmpty() && !unjudged.isEmpty()) {
+            notes.add(
+                    "Not judged here, but broken in the run: " + String.join(", ", unjudged) + ".");
+        }
         if (json) {
             terminal.out()
                     .print(judged.json()
@@ -417,6 +428,7 @@ public final class CheckCommand extends Subcommand {
     private Path ofResult(Path result) throws DamagedResultException {
         StoredResult stored = StoredResult.read(result);
         noteOthers(stored);
+        brokenInRun = stored.variant(variant).broken();
         Path operations = stored.historyFile(stored.variant(variant));
         return !isOwn() && StoredTransactions.are(operations)
                 ? operations.resolveSibling("history.edn")

@@ -1,11 +1,10 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.load.SingleClients;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.load.Draft;
+import dev.anachron.load.SingleClients;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
@@ -61,7 +60,9 @@ final class Shrinking {
         do {
             before = smallest().yaml();
             steps();
-            new Statements(trying).leaveOut(); splitGroups(); mergeClients();
+            new Statements(trying).leaveOut();
+            splitGroups();
+            mergeClients();
             parts();
             calm();
             plain();
@@ -205,14 +206,24 @@ final class Shrinking {
     }
 
     /** A client can be removed only if it has an entry of its own. */
-private void splitGroups() {
- if (!smallest().steps().isEmpty() && hasGroups() && trying.take(smallest().with(frame -> SingleClients.ofAllGroups(frame, setup())))) { clients(); }
-}
+    private void splitGroups() {
+        if (!smallest().steps().isEmpty()
+                && hasGroups()
+                && trying.take(
+                        smallest().with(frame -> SingleClients.ofAllGroups(frame, setup())))) {
+            clients();
+        }
+    }
 
-private boolean hasGroups() { return smallest().frame().size("clients") < setup().clients().size(); }
+    private boolean hasGroups() {
+        return smallest().frame().size("clients") < setup().clients().size();
+    }
 
-/** Gives the operations of two clients to one. */
-    private void mergeClients() { if (hasGroups()) { return; }
+    /** Gives the operations of two clients to one. */
+    private void mergeClients() {
+        if (hasGroups()) {
+            return;
+        }
         List<NodeId> clients =
                 setup().clients().stream().map(client -> client.settings().id()).toList();
         Candidate whole = smallest();

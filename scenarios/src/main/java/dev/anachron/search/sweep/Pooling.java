@@ -22,10 +22,12 @@ enum Pooling {
 
     /** The first one that suits all settings, so that they have the same rows. */
     static Pooling of(List<Setup> setups) {
-        return Stream.of(values())
+        Pooling first = Stream.of(values())
                 .filter(one -> setups.stream().allMatch(setup -> one.suits(setup)))
                 .findFirst()
                 .orElse(NONE);
+        // A single row needs no name.
+        return setups.stream().allMatch(setup -> first.rows(setup).size() == 1) ? ALL : first;
     }
 
     List<String> rows(Setup setup) {

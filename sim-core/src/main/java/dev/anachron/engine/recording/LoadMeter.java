@@ -147,7 +147,7 @@ public final class LoadMeter {
                 .within(new Interval(0, Math.min(setup.durationNanos(), workload.untilNanos())));
     }
 
-    public void sent(long atNanos) {
+    void sent(long atNanos) {
         messages += window.contains(atNanos) ? 1 : 0;
     }
 

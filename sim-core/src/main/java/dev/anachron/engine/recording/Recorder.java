@@ -219,6 +219,7 @@ public final class Recorder {
     /** Records that a message was sent; returns its number. */
     public long sent(Party from, Party to, Message message) {
         long atNanos = timestamp();
+        load.sent(atNanos);
         long id = sent++;
         if (digesting) {
             if (this.message != message) {

@@ -97,7 +97,6 @@ public final class Transport implements ProcessContext.Sender, Network.Carrier {
         Route route = route(from, to, message);
         long now = loop.nowNanos();
         long id = recorder.sent(from.party, route.to.party, message);
-        recorder.load.sent(now);
         recorder.copies.sent(to, message);
         recorder.storms.sent(from.party, route.to.party, message);
         long latencyNanos = batch == null || route.link.hasLatenciesByType()

@@ -74,7 +74,7 @@ final class CurveChart {
             double x = axis.number(one.cell());
             Vertex at = new Vertex(x, SweepAxes.place(one, y));
             marks.point(one, role, at, "");
-            if (Double.isFinite(one.result().value())) {
+            if (Double.isFinite(one.result().value()) && !axis.maySwitchOff(one.cell())) {
                 means.add(at);
                 band.addFirst(new Vertex(x, SweepAxes.place(one.low(), y)));
                 band.addLast(new Vertex(x, SweepAxes.place(one.high(), y)));
@@ -123,10 +123,11 @@ final class CurveChart {
         if (one.result().isAbsent()) {
             return;
         }
-        marks.add(SweepMarks.bar(
-                role,
-                new Vertex(SweepAxes.place(0, x), y),
-                new Vertex(SweepAxes.place(one.mean(), x), y)));
+        // A stem that does not begin at zero would exaggerate differences.
+        if (x.from() <= 0) {
+            marks.add(SweepMarks.bar(
+                    role, new Vertex(0, y), new Vertex(SweepAxes.place(one.mean(), x), y)));
+        }
         marks.add(new Series.Ways(
                 "",
                 role,

@@ -11,8 +11,10 @@ import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.TableNumbers;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 public final class SweepOverview {
     private static final int LINES_AT_MOST = 6;
     private static final int LANES_AT_MOST = 16;
+    private static final double NOTABLE_SHARE_OF_RUN = 0.1;
 
     private final Summary summary;
     private final List<String> clients;
@@ -63,8 +66,17 @@ public final class SweepOverview {
         boolean whole = lines.size() == summary.curves().answer().lines().size()
                 && clients.size() == allClients().count();
         return whole
-                ? ""
+                ? unequalWindows()
                 : "Only the first settings and clients are drawn; the table has the others.";
+    }
+
+    private String unequalWindows() {
+        DoubleSummaryStatistics starts = SweepAxes.finite(summary.tallies().stream()
+                .mapToDouble(one ->
+                        one.tableMean(TableNumbers.FROM) / one.tableMean(TableNumbers.UNTIL)));
+        return starts.getMax() - starts.getMin() > NOTABLE_SHARE_OF_RUN
+                ? "The settings were measured over different parts of their runs; see the table."
+                : "";
     }
 
     private List<List<Figure>> rows() {
