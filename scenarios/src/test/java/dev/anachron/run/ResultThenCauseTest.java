@@ -39,7 +39,7 @@ class ResultThenCauseTest {
             blackout            | The store was linearizable. But an outage | Kept in this run: linearizable | reads were answered
             failover            | Clients were served .* The leader n1 went down, and n2 took over 145 ms later | c's retry timer | RetryDue
             isolated-leader     | The longest outage .* The leader n1 was cut off | Without the partition | unavailable-for
-            processor-overload  | n2 could not keep up | overloaded | timer
+            processor-overload  | n3 could not keep up | overloaded | timer
             never-elected       | Clients were served 0 % | none of 8 | again and again
             expired-tombstone   | was stale, .* had deleted x | (no tombstone) | x=1 from n2
             batches             | The main cost was writing to disk | p99 write latency | timer
