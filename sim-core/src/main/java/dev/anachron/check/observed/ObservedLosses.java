@@ -145,15 +145,32 @@ public final class ObservedLosses {
         if (object.type() instanceof Counter && !isOneSum(object, last)) {
             return;
         }
+        long lackedSinceNanos = object.type() instanceof Register
+                ? lackedByAllSinceNanos(reads.subList(from, reads.size()))
+                : 0;
         add(
                 missing(
                         object,
                         from,
                         write -> !(write.command() instanceof Command.Remove)
+                                && write.returnedNanos() >= lackedSinceNanos
                                 && (marked
                                         || (isLongBefore(write, first)
                                                 && !wasOnlyLate(write, object)))),
                 first);
+    }
+
+    /** The time of the first write that each of these nodes lacked. A node that shows a later value may have had the earlier ones. */
+    private static long lackedByAllSinceNanos(List<ObservedRead> reads) {
+        Map<NodeId, Long> byNode = new LinkedHashMap<>();
+        for (ObservedRead read : reads) {
+            Operation missed = read.first();
+            byNode.merge(
+                    SettlingTimes.node(read.read()),
+                    missed == null ? SimTime.NEVER : missed.returnedNanos(),
+                    Math::min);
+        }
+        return Collections.max(byNode.values());
     }
 
     /** Whether every replica got the write, and no read contradicts that: neither the last one, nor a strong one. */
