@@ -148,15 +148,17 @@ public final class ObservedLosses {
         long lackedSinceNanos = object.type() instanceof Register
                 ? lackedByAllSinceNanos(reads.subList(from, reads.size()))
                 : 0;
+        List<Operation> missing = missing(
+                object,
+                from,
+                write -> !(write.command() instanceof Command.Remove)
+                        && (marked || (isLongBefore(write, first) && !wasOnlyLate(write, object))));
+        // A strong read speaks for the whole store, and a weak one only for its node.
         add(
-                missing(
-                        object,
-                        from,
-                        write -> !(write.command() instanceof Command.Remove)
-                                && write.returnedNanos() >= lackedSinceNanos
-                                && (marked
-                                        || (isLongBefore(write, first)
-                                                && !wasOnlyLate(write, object)))),
+                missing.stream()
+                        .filter(write -> write.returnedNanos() >= lackedSinceNanos
+                                || RequestLog.of(run).isStrong(first))
+                        .toList(),
                 first);
     }
 
