@@ -39,7 +39,7 @@ class LatencyCasesTest {
             frozen-half --set clients.c.waits=false                         | 0 | 486 of 964
             open-load --variant one-client --details                        | 0 | c1 could not keep its rate & 8,010 offered, 3,574 skipped
             etcd-no-group-commit --set duration=4300ms                      | 0 | 1 of 1 expectations met
-            local-read-repairs-abroad                                       | 0 | 2 stale reads
+            local-read-repairs-abroad                                       | 0 | stale reads 2
             consul-empty-read                                               | 0 | 1 of 1 expectations met
             consul-empty-read --set cluster.settings.read-after-contact=false | 1 | 127
             mongodb-own-write                                               | 1 | Reads see only committed writes here
@@ -54,7 +54,7 @@ class LatencyCasesTest {
             warm-up --variant base --set measure={from:_2s,_until:_1s}      | 2 | the window ends before it begins
             preferred-far --variant base --set clients=[{name:_c,_workload:_register,_rate:_9000/s}] --set duration=1s | 1 | the farthest follower gets at most 1,067 entries per second
             pipelining-off                                                  | 0 | 101 ms
-            one-request-whole-run                                           | 0 | % 1.2 s & too few requests
+            one-request-whole-run                                           | 0 | longest outage 1.2 s & too few requests
             open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing & had not succeeded when the run ended
             """)
     void aRun(String command, int code, String said) {

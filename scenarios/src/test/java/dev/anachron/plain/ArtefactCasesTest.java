@@ -20,36 +20,36 @@ class ArtefactCasesTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        sweep | rw-staleness                  | 1 1?\\d[.\\d]* % .*broke linearizable.* 3 0 %
+        sweep | rw-staleness                  | 1 1?\\d[.\\d]* % .* 3 0 % .* 1 linearizable in 3 of 3
         sweep | read-scaling                  | 1 4\\d\\d/s .* 3 1,\\d+/s .* 5 2,\\d+/s
-        sweep | raft-eventual                 | 3 [34]\\d[.\\d]* % \\S+ to \\S+ broke linearizable \\(
+        sweep | raft-eventual                 | 3 [34]\\d[.\\d]* % \\(.* broke linearizable
         sweep | lag-load                      | 2/s 1?\\d[.\\d]* % .* 5/s 2\\d[.\\d]* % .* 20/s 5\\d[.\\d]* %
-        sweep | no-fault                      | consul 100 % .* cockroachdb 100 % .* mongodb 100 %
-        sweep | far-replica                   | different deadlines.* 80ms 0 ms .* longest wait 2\\d\\d ms; deadline 960 ms
-        sweep | cap                           | 'arrivals: open'.* strong .* 0 % of requests succeeded
-        sweep | loss-systems                  | 'arrivals: open'.* 9[.\\d]+ % of requests succeeded
-        sweep | late-answers                  | deadline 150 ms
-        sweep | short-cut                     | longest wait at least 1,000 ms
+        sweep | no-fault                      | All settings: availability 100 %
+        sweep | far-replica                   | 80ms 0 ms .* deadline 5ms \\S+ 150 ms .* 80ms \\S+ 960 ms
+        sweep | cap                           | strong 0 % no answer .*'arrivals: open'
+        sweep | loss-systems                  | cassandra 9[.\\d]+ % .*'arrivals: open'
+        sweep | late-answers                  | fails or waits 150 ms
+        sweep | short-cut                     | longest outage 1.0 s
         run   | tie-no-overlap                | (r reads [^%]* [234]\\d[.\\d]* % .*){3}
-        run   | tie-partial-write             | (broke monotonic-reads.*){3}
+        run   | tie-partial-write             | broke .*(monotonic-reads \\(\\d+ times.*){3}
         run   | script-two                    | served 50 % of the time
-        run   | script-beside                 | 9[5-9][.\\d]* % \\S+ % 1.0 s
+        run   | script-beside                 | Availability 9[5-9][.\\d]* %, longest outage 1.0 s
         run   | script-last                   | served 80 % of the time
-        run   | script-outage                 | 50 % 50 % 1.0 s
-        run   | outage-after-last-request     | % 50 % 1.0 s
-        run   | first-election-as-outage      | follower 100 % 100 % 0 ms .* after the first election
-        run   | crash-behind-partition        | base [^s]* % 1.0 s .* and-crash [^s]* % 1.0 s
+        run   | script-outage                 | Availability 50 %, longest outage 1.0 s
+        run   | outage-after-last-request     | longest outage 1.0 s
+        run   | first-election-as-outage      | follower 100 % 0 ms .* after the first election
+        run   | crash-behind-partition        | All variants: availability \\S+ %, longest outage 1.0 s
         run   | no-leader-yet                 | No node led at 2.000 s, so 'leader' in the partition matched none
-        run   | healthy-but-unavailable       | (100 % 100 % 0 ms .*){7}
-        run   | crash-before-the-first-leader | n1 crashed.* % 1[01].. s
-        run   | follower-returns              | (100 % 100 % 0 ms .*){3}
-        run   | failover-by-system            | dynamodb \\S+ % \\S+ % 2.. s
+        run   | healthy-but-unavailable       | All variants: availability 100 %, lost
+        run   | crash-before-the-first-leader | n1 crashed.* longest outage 1[01].. s
+        run   | follower-returns              | All variants: availability 100 %, lost
+        run   | failover-by-system            | dynamodb \\S+ % 2.. s
         run   | mongodb-w1                    | In ‘counter’: Only a plain write honours 'w:1'.* 1[01]\\d acknowledged writes were lost
         run   | mongo-late-commit             | base [^‘]* n3 answered 1. told
         run   | postgresql-standby-down       | PostgreSQL replicates asynchronously by default
         run   | primary-reads-stale           | (r reads [^%]* 0 % .*){2}
-        run   | standby-reads-ask-the-primary | (reader reads [^%]* 99[.\\d]* % .*){4}(kept [^.]*monotonic-reads.*){4}
-        run   | slow-is-not-silent            | longest wait .* 30. ms .* if it fails or waits 150 ms
+        run   | standby-reads-ask-the-primary | (reader reads [^%]* 99[.\\d]* % .*){4}All variants: broke linearizable. Kept in this run: sequential
+        run   | slow-is-not-silent            | w writes 70 of 70 202 ms 30. ms .* fails or waits 150 ms
         """)
     void theResultIsThatOfTheStore(String command, String name, String pattern) {
         assertThat(said(command, name)).containsPattern(pattern);

@@ -389,6 +389,12 @@ public final class ClientsReader {
         WorkloadKind workload = reader.kind();
         long timeoutNanos = fields.read("timeout", Quantities::positiveDuration, TIMEOUT_NANOS);
         ReadPolicy routing = routing(fields);
+        // A probe follows the messages of a single read, so a second one would spoil its trial.
+        boolean repeatsReads =
+                (ReadPolicies.isLikeNearest(routing) || routing.equals(ReadPolicies.ROAMING))
+                        && isLeaderless(cluster)
+                        && fields.find("retry") == null
+                        && !ProbeWorkload.KIND.equals(workload);
 
         ClientSettings settings = new ClientSettings(
                 new NodeId(fields.read("name", text -> text, "")),
@@ -400,12 +406,7 @@ public final class ClientsReader {
                 fields.read(
                         "retry", Quantities::positiveDuration, retryNanos(cluster, timeoutNanos)),
                 timeoutNanos,
-                insistence(
-                        fields,
-                        (ReadPolicies.isLikeNearest(routing)
-                                        || routing.equals(ReadPolicies.ROAMING))
-                                && isLeaderless(cluster)
-                                && fields.find("retry") == null),
+                insistence(fields, repeatsReads),
                 active(fields));
         return new ClientPlan(settings, workload, reader.settings());
     }
