@@ -95,7 +95,8 @@ class AdaptersIT {
 
     /** Each takes nine processes, so the sample of {@code .ci/run} has one. */
     static Stream<Row> verifiedRows() throws IOException {
-        return firstRows().limit(Boolean.getBoolean("anachron.sample") ? 1 : Long.MAX_VALUE);
+        int row = Math.floorMod(Integer.getInteger("anachron.offset", 0), ADAPTERS.size());
+        return Boolean.getBoolean("anachron.sample") ? firstRows().skip(row).limit(1) : firstRows();
     }
 
     @Tag("long")
