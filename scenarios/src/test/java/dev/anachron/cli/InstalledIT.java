@@ -49,7 +49,7 @@ class InstalledIT {
                 clients: [{ name: c1, workload: { register: { keys: 1 } }, rate: 20/s }]
                 expect: { linearizable: holds }
                 """);
-        assertThat(run(script).err()).contains("missing command; expected one of run");
+        assertThat(run(script).err()).contains("missing command", "anachron run dethroned-leader");
         assertThat(run(script, "run", scenario.toString(), "--no-report").code())
                 .isZero();
         assertThat(archives(1)).as("the first run shortens the next start").hasSize(1);
