@@ -26,12 +26,8 @@ import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
-import dev.anachron.spi.ConsistencyLevel;
-import dev.anachron.spi.Demand;
 import dev.anachron.spi.Protocol;
-import dev.anachron.spi.Protocol.Objection;
 import dev.anachron.spi.Spelling;
-import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.probe.ProbeWorkload;
 import java.util.ArrayList;
@@ -235,6 +231,7 @@ public final class ClientsReader {
     public List<ClientPlan> read(
             Parties parties, List<WorkloadKind> workloads, @Nullable Cluster cluster) {
         List<ClientPlan> plans = new ArrayList<>();
+        WorkloadSupport support = new WorkloadSupport(problems);
         int turn = 0;
         Map<String, String> regions = new TreeMap<>();
         parties.regions()
@@ -244,7 +241,7 @@ public final class ClientsReader {
             ClientPlan plan = client(fields, parties, workloads, cluster);
             WorkloadKind kind = plan.workload();
             if (kind != null && cluster != null) {
-                unfit(fields, kind, plan, cluster);
+                support.check(fields, kind, plan, cluster);
             }
             String name = plan.settings().id().name();
             for (String member : groups.getOrDefault(name, List.of(name))) {
@@ -261,7 +258,7 @@ public final class ClientsReader {
             if (kind != null
                     && names.size() > CLIENTS_AT_MOST
                     && !FOR_GROUPS.contains(kind.name())) {
-                refuse(
+                support.refuse(
                         fields,
                         kind,
                         " is for at most " + CLIENTS_AT_MOST
@@ -270,113 +267,6 @@ public final class ClientsReader {
             }
         }
         return plans;
-    }
-
-    /** Reports workloads that the protocol does not support. */
-    private void unfit(Fields client, WorkloadKind kind, ClientPlan plan, Cluster cluster) {
-        Workload workload = kind.factory().apply(plan.workloadSettings(), 1);
-        String andProtocol = ", and the protocol '" + cluster.protocol().name() + "' ";
-        if (kind.needsLocks() && !Consistency.service(cluster).keepsLocks()) {
-            refuse(
-                    client,
-                    kind,
-                    " asks for a lock" + andProtocol + "has none; expected protocol: lock");
-        }
-        if (plan.settings().insistence().open() && workload.isSequential()) {
-            refuse(
-                    client,
-                    kind,
-                    " needs each answer for its next operation; expected no 'arrivals: open', or a group of clients");
-        }
-        boolean probe = ProbeWorkload.KIND.equals(kind);
-        if (probe && !Consistency.service(cluster).leaderless()) {
-            refuse(
-                    client,
-                    kind,
-                    " follows writes to the replicas of a store without a leader" + andProtocol
-                            + "has one; expected protocol: quorum");
-        } else if (probe) {
-            probes(client, plan.settings().sees(), cluster);
-        }
-        if (!workload.changes().stream().allMatch(cluster.protocol()::serves)) {
-            refuse(client, kind, notServed(cluster));
-        } else if (workload.transactions() != cluster.transactions()) {
-            refuse(
-                    client,
-                    kind,
-                    workload.transactions()
-                            ? " asks for transactions" + andProtocol
-                                    + "has none; expected protocol: transactions, or for a system its"
-                                    + " level: settings: { isolation: serializable }"
-                            : " asks for single operations" + andProtocol
-                                    + "takes transactions only; expected for example workload: bank");
-        } else if (workload.needsSessions()) {
-            sessions(client, kind, plan.settings(), cluster);
-        } else {
-            String objection = objection(cluster, new Demand.Conditions());
-            if (!objection.isEmpty() && workload.conditional()) {
-                refuse(client, kind, " has conditional commands: " + objection);
-            }
-        }
-    }
-
-    private void refuse(Fields client, WorkloadKind kind, String why) {
-        problems.add(client.placeOf("workload"), "the workload '" + kind.name() + "'" + why);
-    }
-
-    /** The end of a message about commands that the protocol does not know. */
-    static String notServed(Cluster cluster) {
-        return " is not served by the protocol '" + cluster.protocol().name()
-                + "'; expected protocol: program";
-    }
-
-    /** Few protocols have sessions, and their clients work at their own pace. */
-    private void sessions(
-            Fields client, WorkloadKind kind, ClientSettings settings, Cluster cluster) {
-        if (!cluster.protocol().keepsSessions(cluster.settings())) {
-            refuse(
-                    client,
-                    kind,
-                    " needs a session with a coordination service;"
-                            + " expected protocol: zab, with the setting session-timeout");
-        } else if (cluster.shards().divided()) {
-            refuse(client, kind, " needs one service; expected no shards");
-        } else if (settings.levels().reads().equals(ConsistencyLevel.STRONG)) {
-            problems.addUnlessLenient(
-                    client.placeOf(ConsistencyKeys.KEY),
-                    "a client with a session reads from its own server, never by a broadcast;"
-                            + " expected the level 'session', or 'leader' for a sync before each read");
-        }
-        if (!settings.active().equals(ClientSettings.Active.ALWAYS)) {
-            problems.add(
-                    client.place(),
-                    "a client with a session has no 'from' and 'until'; expected think, the time before it begins");
-        }
-        if (client.find("rate") != null) {
-            problems.add(
-                    client.placeOf("rate"),
-                    "a client with a session has no rate, since it reacts to what it is told;"
-                            + " expected think, the time before it begins");
-        }
-    }
-
-    /** The first objection of a shard to a demand; empty if there is none. */
-    static String objection(Cluster cluster, Demand demand) {
-        return cluster.shards().all().stream()
-                .flatMap(shard ->
-                        cluster.protocol().objections(cluster.deployment(shard), demand).stream())
-                .map(Objection::expected)
-                .findFirst()
-                .orElse("");
-    }
-
-    private void probes(Fields client, List<NodeId> sees, Cluster cluster) {
-        String objection = cluster.shards().divided()
-                ? "the replicas of one object are not those of another; expected no shards"
-                : objection(cluster, new Demand.Probes(sees));
-        if (!objection.isEmpty()) {
-            refuse(client, ProbeWorkload.KIND, " follows messages: " + objection);
-        }
     }
 
     private ClientPlan client(

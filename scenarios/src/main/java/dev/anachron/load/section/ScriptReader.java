@@ -152,7 +152,8 @@ public final class ScriptReader {
                                                     : command.getClass())) {
                         problems.add(
                                 fields.place(),
-                                "'" + command.function() + "'" + ClientsReader.notServed(cluster));
+                                "'" + command.function() + "'"
+                                        + WorkloadSupport.notServed(cluster));
                     }
                     refuseConditional(fields, command);
                     refuseLocks(fields, command);
@@ -206,7 +207,7 @@ public final class ScriptReader {
     /** Reports a conditional command if the protocol has no order of all commands. */
     private void refuseConditional(Fields step, Command command) {
         String objection = command.conditional() && cluster != null
-                ? ClientsReader.objection(cluster, new Demand.Conditions())
+                ? WorkloadSupport.objection(cluster, new Demand.Conditions())
                 : "";
         if (!objection.isEmpty()) {
             problems.add(
