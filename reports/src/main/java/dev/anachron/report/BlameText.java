@@ -164,11 +164,11 @@ public final class BlameText {
 
     private void innocent(List<Integer> innocent) {
         if (innocent.size() > NAMED_AT_MOST) {
-            say(" The other " + innocent.size() + " faults have nothing to do with it.");
+            say(" The other " + innocent.size() + " faults are not needed for it.");
         } else if (!innocent.isEmpty()) {
             say(" ");
             names("The ", innocent, "and");
-            say((innocent.size() == 1 ? " has" : " have") + " nothing to do with it.");
+            say((innocent.size() == 1 ? " is" : " are") + " not needed for it.");
         }
     }
 

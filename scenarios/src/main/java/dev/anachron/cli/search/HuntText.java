@@ -88,8 +88,9 @@ record HuntText(Terminal terminal, boolean details) {
         if (statistics.undecided() > 0) {
             field(
                     "undecided",
-                    Digits.grouped(statistics.undecided())
-                            + " runs were too long, too hard for a checker, or ended by an exception");
+                    Counts.grouped(statistics.undecided(), "run")
+                            + (statistics.undecided() == 1 ? " was" : " were")
+                            + " too long, too hard for a checker, or ended by an exception");
         }
         if (statistics.runs() == 0 || !details) {
             return;

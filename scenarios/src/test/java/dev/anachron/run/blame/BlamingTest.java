@@ -48,11 +48,11 @@ class BlamingTest {
     @ParameterizedTest(name = "{3}")
     @CsvSource(delimiter = '|', textBlock = """
             local | GUILTY | IDLE       | Without the partition the violation does not happen. \
-            The pause and the duplication have nothing to do with it.
+            The pause and the duplication are not needed for it.
             local | GUILTY | SECOND     | Either the partition at 1s or the partition at 3s is enough: \
-            the violation disappears only without both. The duplication has nothing to do with it.
+            the violation disappears only without both. The duplication is not needed for it.
             lease | GUILTY | SLOW_CLOCK | It takes the partition and the clock fault together: without \
-            either of them the violation does not happen. The duplication has nothing to do with it.
+            either of them the violation does not happen. The duplication is not needed for it.
             """)
     void whoIsGuiltyIsFound(String reads, String first, String second, String told)
             throws InvalidScenarioException {

@@ -83,7 +83,7 @@ class CatalogueOutagesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             redis-7816      | min-replicas       | 9s    | The violation happens without any fault, too: the partition is not needed for it.
-            broken-promises | causal-convergence | 400ms | Without the jam the violation does not happen. The partition at 1.5s and the partition at 3s have nothing to do with it.
+            broken-promises | causal-convergence | 400ms | Without the jam the violation does not happen. The partition at 1.5s and the partition at 3s are not needed for it.
             """)
     void noFaultIsToBlameForWhatIsWorseWithoutIt(
             String name, String variant, String limit, String told) throws Exception {

@@ -61,6 +61,7 @@ public record MeasureWords(String noun, String singular, String clause) {
         amount("availability", "availability", "clients were served # of the time");
         amount("unavailable-for", "longest outage", "");
         amount("ok-fraction", "success rate", "# of requests succeeded");
+        amount("ok-fraction.min", "success rate of the worst kind of request", "");
         amount("throughput", "throughput", "");
         amount("converged-after", "time to converge", "");
         amount("behind-for", "time behind", "a node stayed behind for #");
