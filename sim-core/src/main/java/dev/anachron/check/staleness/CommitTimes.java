@@ -19,10 +19,12 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -91,12 +93,18 @@ public final class CommitTimes {
 
     private final NavigableSet<Long> restartsNanos = new TreeSet<>();
 
+    /** The versions with which clients were told that their writes were done; filled only if logs have diverged. */
+    private final Set<Version> acknowledgedVersions = new LinkedHashSet<>();
+
     private CommitTimes(Dossier part) {
         part.timeline().stops().stream()
                 .filter(stop -> stop.endedBy(ProcessChanged.Change.RESTARTED))
                 .forEach(stop -> restartsNanos.add(stop.toNanos()));
         this.order = WriteOrder.of(part);
         this.eras = order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part);
+        if (!eras.stream().flatMap(era -> era.byKey().values().stream()).allMatch(Line::inOrder)) {
+            Durability.binding(part).forEach(write -> acknowledgedVersions.add(write.version()));
+        }
         if (order.leaderless() && !part.timeline().stops().isEmpty()) {
             for (Noted noted : part.trace().events().noted(Fact.Written.class)) {
                 WriteOrder.Write first = order.find(((Fact.Written) noted.fact()).version());
@@ -319,8 +327,13 @@ public final class CommitTimes {
                         commit.atNanos() < beforeNanos && commit.atNanos() >= restartNanos)
                 .filter(commit -> (seenNanos < 0 || commit.entry().epoch() == version.epoch())
                         ? version.precedes(commit.entry())
-                        : commit.atNanos() > seenNanos)
+                        : commit.atNanos() > seenNanos && canSupersede(commit.entry(), version))
                 .toList();
+    }
+
+    /** A deposed leader may still apply an old request. No reader can expect that, unless its client got the answer. */
+    private boolean canSupersede(Version entry, Version seen) {
+        return entry.epoch() > seen.epoch() || acknowledgedVersions.contains(entry);
     }
 
     /** What was committed before the version's write began is older: no need to look further back. */

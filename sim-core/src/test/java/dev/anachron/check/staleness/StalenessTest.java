@@ -93,6 +93,24 @@ class StalenessTest {
                 .matches(read -> read.missedWrites() == 2);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            c1 write x=1 [5,12] v2@2 | 0
+            c1 write x=1 [5,12] info | 0
+            c1 write x=1 [5,50] v1@1 | 1
+            """)
+    void aDeposedLeadersWriteIsMissedOnlyIfItsClientGotThatAnswer(String write, int missed) {
+        Trace late = TraceText.parse("""
+                10 n2 apply 2@2 write x=1
+                20 n2 apply 3@2 write x=2
+                30 n1 apply 1@1 write x=1
+                """);
+        String history = write + "\nc2 write x=2 [15,22] v3@2\nc2 read x → 2 [40,41] v3@2";
+        assertThat(Staleness.of(new Dossier(HistoryText.parse(history), late)))
+                .extracting(ReadStaleness::missedWrites)
+                .containsExactly(missed);
+    }
+
     @Test
     void aWriteThatWasAcknowledgedAndLostIsMissed() {
         String history = """
