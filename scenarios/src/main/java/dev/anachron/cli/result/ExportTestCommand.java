@@ -6,6 +6,8 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.KeptTest;
 import dev.anachron.result.StoredResult;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,7 +36,17 @@ public final class ExportTestCommand extends Subcommand {
                 ? Path.of("tests", stored.scenario(), OutputFolder.nameOf(stored))
                 : out;
         mayReplace(folder);
+        Set<String> unmet = new TreeSet<>();
+        for (StoredResult.Variant variant : stored.variants()) {
+            unmet.addAll(stored.unmet(variant));
+        }
         KeptTest.keep(stored, folder);
+        if (!unmet.isEmpty()) {
+            terminal()
+                    .remark("anachron: notice: this run did not meet 'expect' for "
+                            + String.join(", ", unmet)
+                            + ". Its test passes anyway, as long as the run stays the same.");
+        }
         terminal().out().println("Test: " + folder);
         return Exit.OK;
     }

@@ -65,6 +65,17 @@ class KeptTestTest {
     }
 
     @Test
+    void keepingARunThatMissedItsExpectationGivesANotice() {
+        String missed = folder.resolve("missed").toString();
+        String met = folder.resolve("result").toString();
+        Ran.of("run", met, "--set", "expect.linearizable=holds", "--no-report", "--out", missed);
+        Ran ran = Ran.of("export-test", missed, "--out", kept + " missed");
+        assertThat(ran.code()).isEqualTo(Exit.OK);
+        assertThat(ran.err()).contains("did not meet 'expect' for linearizable");
+        assertThat(Ran.of("export-test", met, "--out", kept + " met").err()).isEmpty();
+    }
+
+    @Test
     void anotherVerdictOnTheSameEventsIsAChangeToo() throws IOException {
         edit("expected.json", "\"verdict\" : \"invalid\"", "\"verdict\" : \"valid\"");
         assertThat(test().out())
