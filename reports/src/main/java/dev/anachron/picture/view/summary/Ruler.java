@@ -20,6 +20,9 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 320;
 
+    /** Among more faults, a name stays above its own, or it would seem to name another. */
+    private static final int FEW_FAULTS = 2;
+
     static final double FAULT_Y = 18;
 
     /** A little more than the thickness of a fault's stripes. */
@@ -73,7 +76,8 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
                     Anchor.MIDDLE,
                     (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
                     10.5,
-                    Label.Reach.sideways(NAME_REACH),
+                    Label.Reach.sideways(
+                            faults.size() > FEW_FAULTS ? (to - from) / 2.0 + STEP : NAME_REACH),
                     gap + FaultLabels.text(film, fault) + gap,
                     gap + FaultLabels.name(film, fault),
                     gap + fault.type().noun(),
