@@ -4,7 +4,9 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.measure.Deadline;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Setup;
@@ -190,8 +192,7 @@ public final class Steps {
             String why = step.client() + " did not ask for " + step.command().text() + ".";
             return new Told(step.atNanos(), -1, caption, why);
         }
-        String result =
-                result(operation, judged.dossier().load().client(step.client()).timeoutNanos());
+        String result = result(operation, judged.dossier());
         return new Told(
                 operation.invokedNanos(),
                 operation.id(),
@@ -206,9 +207,10 @@ public final class Steps {
                 + (operation.isRead() ? command.key() : command.text());
     }
 
-    private static String result(Operation operation, long timeoutNanos) {
+    private static String result(Operation operation, Dossier run) {
+        long timeoutNanos = run.load().client(operation.client()).timeoutNanos();
         return switch (operation.outcome()) {
-            case OK -> answer(operation);
+            case OK -> answer(operation, Deadline.nanos(operation.client(), run));
             case FAIL ->
                 (operation.latencyNanos() < timeoutNanos ? "Refused" : "Timed out") + " after "
                         + SimTime.length(operation.latencyNanos()) + ".";
@@ -220,7 +222,7 @@ public final class Steps {
         };
     }
 
-    private static String answer(Operation operation) {
+    private static String answer(Operation operation, long deadlineNanos) {
         Value value = operation.value();
         NodeId node = operation.servedBy();
         String after = " after " + SimTime.length(operation.latencyNanos());
@@ -228,8 +230,9 @@ public final class Steps {
             String who = node == null || node.equals(operation.client())
                     ? operation.client() + " showed "
                     : node + " answered ";
+            // A slow read may return the value of a later step.
             return who + (Value.isEmpty(value) ? "that there is nothing" : Value.brief(value))
-                    + ".";
+                    + (operation.latencyNanos() < deadlineNanos ? "" : "," + after) + ".";
         }
         if (value instanceof Value.Flag flag && !flag.truth()) {
             return (operation.command() instanceof Command.PutIfAbsent

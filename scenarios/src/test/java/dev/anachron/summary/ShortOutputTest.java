@@ -48,6 +48,7 @@ class ShortOutputTest {
             broken-bound              | In ‘estimate’, 211 of 354 reads were stale, by up to 3.6 s. | In ‘base’
             kept-by-luck              | Kept in this run: linearizable.                             | sequential
             kept-by-luck              | could not keep their rate                                   | Outage
+            slow-read                 | answered 1, after 402 ms.                                   | answered 1, after 2
             region-target             | 'us' is a region; expected region:us                        | unknown target
             """)
     void aCaseSaysWhatIsTrueAndNoMore(String name, String said, String unsaid) {
