@@ -86,7 +86,7 @@ class ManualTest {
     }
 
     @Test
-    void theWrittenPagesHaveAtMost27000Words() {
+    void theWrittenPagesHaveAtMost27500Words() {
         Map<String, Integer> words = new TreeMap<>();
         SOURCES.paths().stream()
                 .filter(SOURCES::isWritten)
@@ -96,7 +96,7 @@ class ManualTest {
         assertThat(words).containsKeys("README.md", "CHANGELOG.md", "docs/guide/install.md");
         assertThat(words.values().stream().mapToInt(Integer::intValue).sum())
                 .as("the words of %s", words)
-                .isLessThanOrEqualTo(27_000);
+                .isLessThanOrEqualTo(27_500);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.anachron.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A variant of a scenario in this package's resources, or of one given as text. */
 record Case(Variant variant) {
@@ -39,6 +41,19 @@ record Case(Variant variant) {
                 .stream()
                 .map(Case::new)
                 .toList();
+    }
+
+    /** The rows of a table whose columns are separated by bars. A line that begins with # is a comment. */
+    static List<List<String>> rows(String table) {
+        return table.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
+                .toList();
+    }
+
+    /** The seeds of a table's cases. */
+    static List<Long> seeds() {
+        return Sample.isExhaustive() ? List.of(1L, 2L, 3L) : List.of(1L);
     }
 
     Run run(long seed) {

@@ -99,8 +99,7 @@ class EveryLevelTest {
     private static final List<String> COUNTS = List.of("no", "one", "two", "yes");
 
     private static Stream<List<String>> rows() {
-        return TABLE.lines()
-                .map(line -> Stream.of(line.split("\\|")).map(String::strip).toList());
+        return Case.rows(TABLE).stream();
     }
 
     static Stream<Arguments> levels() {
