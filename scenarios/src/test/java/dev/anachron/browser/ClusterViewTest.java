@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class ClusterViewTest {
     private static final Path MEASURES = Path.of("src/test/resources/browser/cluster-measures.js");
 

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A site as a student uses it. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(2)
 class CourseTest {
 
     private static final Library LIBRARY = new Library();

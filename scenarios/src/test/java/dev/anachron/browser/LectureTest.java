@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.Media;
+import dev.anachron.Sample;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A report on a projector and on a phone. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(2)
 class LectureTest {
     private static final String SHOWN =
             "Array.from(document.querySelectorAll('.chosen .tale .why > li')).findIndex(one => one.matches('.on'))";

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
 import dev.anachron.Golden;
+import dev.anachron.Sample;
 import dev.anachron.library.Library;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Scripted lessons, the questions about a report, and an embedded run. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(2)
 class LessonTest {
 
     /** The answer of a read is not on its way yet, and whoever leads from the beginning is no question. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class LookTest {
     @ParameterizedTest(name = "{0} at {1} × {2}")
     @CsvSource({

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
+import dev.anachron.Sample;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.page.generated.JteruntableGenerated;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A page shows each thing once, and its cards, knobs and table agree. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class OneOfEachTest {
     private static final String CASES = "src/test/resources/dev/anachron/pages/";
 

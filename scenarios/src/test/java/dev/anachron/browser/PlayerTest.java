@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
+import dev.anachron.Sample;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** One playhead, and all that moves it. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class PlayerTest {
     @Test
     void everyDrawingCanBePointedAtAndClicked(Screen screen) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 /** A reader takes over a run. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class TakeOverTest {
     private static final Library LIBRARY = new Library();
     private static final String STALE_READ =

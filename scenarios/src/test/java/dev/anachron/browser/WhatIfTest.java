@@ -3,6 +3,7 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What if a message had been lost, or a fault had not struck: the command that finds out. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class WhatIfTest {
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 

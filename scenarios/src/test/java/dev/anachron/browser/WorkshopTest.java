@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is changed in the page, the whole page follows. */
 @ExtendWith(Screens.class)
 @Tag("long")
+@Sample.OneTestIn(3)
 class WorkshopTest {
     private static final String CUT = "#knob-faults-1-for";
     private static final String SETTLED =

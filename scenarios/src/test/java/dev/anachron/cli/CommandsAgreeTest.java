@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class CommandsAgreeTest {
         "~stale.yaml, linearizable",
         "quorum-overlap --variant r3, linearizable"
     })
+    @Sample.OneRowIn(2)
     void everyCommandNamesThePromiseThatTheRunBroke(String scenario, String promise)
             throws IOException {
         Files.writeString(

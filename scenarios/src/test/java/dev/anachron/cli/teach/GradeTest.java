@@ -2,6 +2,7 @@ package dev.anachron.cli.teach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code grade}, with the lab that comes with the program. */
 @Tag("long")
+@Sample.OneTestIn(2)
 class GradeTest {
     private static final Path LAB = Path.of("../docs/labs/backup-store");
 

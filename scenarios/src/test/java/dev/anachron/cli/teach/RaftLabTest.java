@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Raft lab, with solutions in three languages. {@code -Danachron.students=20} grades them under more names. */
+@Sample.OneTestIn(3)
 class RaftLabTest {
     private static final Path LAB = Path.of("../docs/labs/raft");
     private static final Path SOLUTIONS = Path.of("src/test/resources/dev/anachron/cli/raft-lab");

@@ -2,6 +2,7 @@ package dev.anachron.cli.teach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.ManualFiles;
 import dev.anachron.cli.Ran;
 import dev.anachron.page.ReportPage;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
+@Sample.OneTestIn(2)
 class SiteTest {
     @TempDir
     private Path folder;

@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Programs with disks, files, facts and mistakes, under the commands that a course uses. */
 @EnabledOnOs(OS.LINUX)
+@Sample.OneTestIn(3)
 class StudentProgramsTest {
     private static final String RESTART = """
             name: restart

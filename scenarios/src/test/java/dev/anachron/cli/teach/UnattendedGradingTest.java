@@ -3,6 +3,7 @@ package dev.anachron.cli.teach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Grading on machines that lack something, of code that hangs, and of a whole class. */
 @Tag("long")
+@Sample.OneTestIn(3)
 class UnattendedGradingTest {
     private static final Path RAFT = Path.of("../docs/labs/raft");
     private static final Path DICE =

@@ -30,7 +30,8 @@ import net.jqwik.api.Tag;
  */
 @Tag("long")
 class PaxosSafetyTest {
-    private static final long SEEDS = Long.getLong("anachron.seeds", 100);
+    private static final long SEEDS =
+            Long.getLong("anachron.seeds", Boolean.getBoolean("anachron.sample") ? 33 : 100);
 
     private static final List<String> PROMISES = List.of(
             "agreement",

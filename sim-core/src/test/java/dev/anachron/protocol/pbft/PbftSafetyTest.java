@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @net.jqwik.api.Tag("long")
 class PbftSafetyTest {
-    private static final long SEEDS = Long.getLong("anachron.seeds", 60);
+    private static final long SEEDS =
+            Long.getLong("anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : 60);
 
     private static final List<String> PROMISES = List.of(
             "agreement",

@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class SessionsTest {
-    private static final long SEEDS = Long.getLong("anachron.seeds", 60);
+    private static final long SEEDS =
+            Long.getLong("anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : 60);
 
     /** The last fault has ended by then, and so have the sessions that it cut off. */
     private static final long SERVED_AGAIN = SimTime.millis(7500);
