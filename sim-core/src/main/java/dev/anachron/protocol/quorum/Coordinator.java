@@ -124,15 +124,20 @@ final class Coordinator {
     private Round begin(Request request, List<NodeId> replicas, Need reading, Outbox out) {
         Round round = new Round(request, replicas, reading);
         rounds.put(round.ticket, round);
-        out.setTimer(new ReplicasLate(round.ticket), rules.lateNanos());
+        awaitReplicas(round, out);
         return round;
+    }
+
+    private void awaitReplicas(Round round, Outbox out) {
+        round.exhausted = false;
+        out.setTimer(new ReplicasLate(round.ticket), rules.lateNanos());
     }
 
     // Reading
 
     private void read(Round round, Need need, Outbox out) {
-        List<NodeId> replicas = need.whoCount(round.replicas);
-        for (NodeId node : chosen(replicas, rules.readsFrom(), need)) {
+        round.asked = chosen(need.whoCount(round.replicas), rules.readsFrom(), need);
+        for (NodeId node : round.asked) {
             get(round, node, out);
         }
         if (round.phase instanceof Phase.Reading) {
@@ -174,7 +179,9 @@ final class Coordinator {
         round.cells.putIfAbsent(from, cell);
         if (round.hasRead()) {
             onRead(round, out);
-        } else if (round.isAnswered() && round.readsOnly()) {
+        } else if (round.isAnswered()
+                && round.readsOnly()
+                && rules.repair() == Rules.Repair.ASYNC) {
             repair(round, out);
         }
         forgetIfComplete(round, out);
@@ -192,7 +199,9 @@ final class Coordinator {
             writeBack(round, result, out);
         } else {
             answer(round, new Phase.Answered(result, false), out);
-            repair(round, out);
+            if (rules.repair() == Rules.Repair.ASYNC) {
+                repair(round, out);
+            }
         }
     }
 
@@ -217,16 +226,13 @@ final class Coordinator {
             replica.remember(
                     version.position(), out); // a replica remembers the number with the cell
         }
-        for (NodeId node : chosen) {
-            put(round, node, cell, out);
-        }
-        reasons.waitsForQuorum(round, out);
+        putAll(round, chosen, cell, out);
     }
 
     /**
      * The read write-back of ABD: a write quorum must have the value before the client gets it, so
      * that no later read returns an older one. Often the replicas that answered are such a quorum
-     * already.
+     * already. The others among them are repaired all the same.
      */
     private void writeBack(Round round, Cell result, Outbox out) {
         Need need = beginToWrite(round, result);
@@ -240,14 +246,12 @@ final class Coordinator {
         });
         if (round.hasWritten()) {
             answer(round, new Phase.Answered(result, !round.readsOnly()), out);
-            return;
-        }
-        for (NodeId node : round.replicas) {
-            if (!round.acknowledged.contains(node)) {
-                put(round, node, result, out);
+            if (round.readsOnly()) {
+                repair(round, out);
             }
+        } else {
+            putAll(round, round.missing(), result, out);
         }
-        reasons.waitsForQuorum(round, out);
     }
 
     private Need beginToWrite(Round round, Cell cell) {
@@ -257,7 +261,24 @@ final class Coordinator {
         return need;
     }
 
-    private void put(Round round, NodeId node, Cell cell, Outbox out) {
+    /** A write after a read has a time-out of its own, but does not wait again for replicas that missed the read's. */
+    private void putAll(Round round, List<NodeId> nodes, Cell cell, Outbox out) {
+        if (!round.cells.isEmpty()) {
+            awaitReplicas(round, out);
+        }
+        round.asked = nodes;
+        for (NodeId node : nodes) {
+            put(round, node, cell, out);
+        }
+        if (round.late) {
+            List<NodeId> silent = round.missing();
+            silent.removeAll(round.cells.keySet());
+            standIns.replace(round, silent, out);
+        }
+        reasons.waitsForQuorum(round, out);
+    }
+
+    void put(Round round, NodeId node, Cell cell, Outbox out) {
         if (node.equals(context.self())) {
             replica.put(round.ticket.client(), round.key(), cell, out);
             onAcknowledged(round, node, out);
@@ -274,7 +295,7 @@ final class Coordinator {
     }
 
     void onAcknowledged(Round round, NodeId from, Outbox out) {
-        round.acknowledged.add(from);
+        round.acknowledge(from);
         if (round.phase instanceof Phase.Writing writing && round.hasWritten()) {
             answer(round, new Phase.Answered(writing.cell(), true), out);
         }
@@ -322,12 +343,9 @@ final class Coordinator {
 
     /** Read repair after the answer: replicas that answered with an older version get the newest. */
     private void repair(Round round, Outbox out) {
-        if (rules.repair() != Rules.Repair.ASYNC) {
-            return;
-        }
         Cell newest = round.newest();
         for (NodeId node : List.copyOf(round.cells.keySet())) {
-            if (newest.isNewerThan(round.cellOf(node))) {
+            if (newest.isNewerThan(round.cellOf(node)) && round.replicas.contains(node)) {
                 round.cells.put(node, newest);
                 if (node.equals(context.self())) {
                     replica.put(round.ticket.client(), round.key(), newest, out);
@@ -345,22 +363,20 @@ final class Coordinator {
         }
     }
 
-    /**
-     * The first time, stand-ins and hints replace the missing replicas. The second time, the
-     * coordinator gives up.
-     */
+    /** Stand-ins and hints replace the missing replicas. When no node is left to ask, the coordinator waits once more and gives up. */
     void onReplicasLate(ReplicasLate late, Outbox out) {
         Round round = rounds.get(late.ticket());
         if (round == null) {
             return;
         }
-        if (round.late) {
+        if (round.exhausted) {
             rounds.remove(late.ticket());
             return;
         }
         round.late = true;
-        out.setTimer(late, rules.patienceNanos());
-        standIns.replaceMissing(round, out);
+        round.exhausted = standIns.unasked(round).isEmpty();
+        out.setTimer(late, round.exhausted ? rules.patienceNanos() : rules.lateNanos());
+        standIns.replace(round, round.missing(), out);
     }
 
     private List<NodeId> chosen(List<NodeId> replicas, Rules.Contact contact, Need need) {

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.quorum.Proposal.Told;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * and reads at level {@code serial} need that; Cassandra calls them light-weight transactions.
  */
 final class Proposer {
+    /** The bound of the random pause after a refusal (Cassandra, StorageProxy.doPaxos). */
+    private static final long LONGEST_PAUSE_NANOS = SimTime.millis(100);
+
     private final NodeContext context;
     private final Rules rules;
     private final Acceptor acceptor;
@@ -268,7 +272,7 @@ final class Proposer {
             }
             out.setTimer(
                     new BidAgain(bid.request, outbid.promised()),
-                    draws.between(0, rules.lateNanos()));
+                    draws.between(0, LONGEST_PAUSE_NANOS));
         }
     }
 

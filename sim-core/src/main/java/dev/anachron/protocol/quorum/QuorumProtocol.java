@@ -123,7 +123,7 @@ public final class QuorumProtocol implements Protocol {
                             Spelling.all(Rules.Repair.values()),
                             "What a read does about replicas that are behind: nothing; bring them up to date"
                                     + " after the answer; or before it, until a write quorum has it (the"
-                                    + " write-back of ABD).")
+                                    + " write-back of ABD). Both also update the replicas whose old answers counted.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
                             "read-rule",
@@ -185,9 +185,12 @@ public final class QuorumProtocol implements Protocol {
                     "sloppy",
                     "false",
                     "Whether other nodes stand in for replicas that do not answer, and count"
-                            + " (a sloppy quorum; needs fewer replicas than nodes)."),
+                            + " (a sloppy quorum; needs fewer replicas than nodes). While a client waits, all other"
+                            + " nodes are asked, so a write can get more copies than Dynamo's N."),
             Setting.duration(
-                    "replica-timeout", "100ms", "After how long a replica is taken not to answer."),
+                    "replica-timeout",
+                    "100ms",
+                    "After how long without its answer to a read or write a replica is replaced by a stand-in or a hint."),
             Setting.duration(
                     "request-timeout",
                     "5s",

@@ -10,7 +10,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +38,20 @@ final class Round implements Described {
     /** The replicas that have the cell that is written. */
     final SortedSet<NodeId> acknowledged = new TreeSet<>();
 
+    /** The nodes that were asked in this phase. */
+    List<NodeId> asked = List.of();
+    /** For each stand-in that was sent a hint, the replica that the hint is for. */
+    final SortedMap<NodeId, NodeId> homes = new TreeMap<>();
+    /** The replicas whose copy another node keeps as a hint. */
+    final SortedSet<NodeId> hinted = new TreeSet<>();
+
     Phase phase;
     /** The client's answer, if it is not the cell itself; null otherwise. */
     Proposal.@Nullable Told answer;
     /** Whether the time for replicas to answer was over once. */
     boolean late;
+    /** Whether no node is left to ask, so that the next time-out ends the round. */
+    boolean exhausted;
 
     /** The progress of a round. */
     sealed interface Phase {
@@ -102,8 +113,30 @@ final class Round implements Described {
 
     /** Whether no replica is left that could answer. */
     boolean isComplete() {
-        int answers = written() == null ? cells.size() : acknowledged.size();
-        return isAnswered() && answers >= replicas.size();
+        if (!isAnswered()) {
+            return false;
+        }
+        return written() == null
+                ? cells.size() >= replicas.size()
+                : acknowledged.size() + hinted.size() >= replicas.size()
+                        && missing().isEmpty();
+    }
+
+    /** The replicas that have not answered in this phase, and for which no node keeps a hint. */
+    List<NodeId> missing() {
+        Collection<NodeId> answered = written() == null ? cells.keySet() : acknowledged;
+        List<NodeId> missing = new ArrayList<>(replicas);
+        missing.removeIf(node -> answered.contains(node) || hinted.contains(node));
+        return missing;
+    }
+
+    /** The node has the cell, as a replica or in a hint. */
+    void acknowledge(NodeId node) {
+        acknowledged.add(node);
+        NodeId home = homes.get(node);
+        if (home != null) {
+            hinted.add(home);
+        }
     }
 
     Cell cellOf(NodeId node) {

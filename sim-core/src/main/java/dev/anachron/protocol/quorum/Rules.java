@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param separateRead whether a proposer reads in a round of its own
  * @param hints whether a coordinator keeps a hint for a replica that did not acknowledge
  * @param sloppy whether other nodes stand in for replicas that do not answer, and count
- * @param lateNanos the time that replicas have for their answers
+ * @param lateNanos the time that replicas have for their answers to a read, and again to a write
  * @param patienceNanos the time from then until the coordinator gives a request up
  * @param handoffNanos the time between two attempts to hand hints over
  * @param hintsLastNanos the age at which a hint is discarded; 0 for never

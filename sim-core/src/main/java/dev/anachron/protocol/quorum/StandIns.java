@@ -7,10 +7,14 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Other nodes take the place of replicas that do not answer: a sloppy quorum, with hinted handoff (Dynamo, section 4.6).
  * Such a node keeps a hint and hands it over when the replica is back.
+ *
+ * <p>Dynamo's failure detector knows the first healthy nodes of the ring. A coordinator here does not, so it asks all other
+ * nodes while a client waits. That can make more than N copies. After the answer it tries one node after the other.
  */
 final class StandIns {
     private final NodeContext context;
@@ -32,51 +36,66 @@ final class StandIns {
         this.coordinator = coordinator;
     }
 
-    void replaceMissing(Round round, Outbox out) {
-        Cell written = round.written();
-        if (written == null) {
-            List<NodeId> standIns = standIns(round, round.cells.size());
-            if (!standIns.isEmpty() && !round.isAnswered()) {
-                out.refuses(
-                        context.self(),
-                        to -> to.value("it had stopped waiting for the replicas, and let "
-                                + NodeId.list(standIns) + " stand in for them"));
-            }
-            standIns.forEach(node -> coordinator.get(round, node, out));
-        } else if (!round.readsOnly() || !round.isAnswered()) {
-            writeElsewhere(round, written, out);
+    /** The nodes that could still stand in, in the order of the ring; none without a sloppy quorum. */
+    List<NodeId> unasked(Round round) {
+        if (!rules.sloppy() || isOver(round)) {
+            return List.of();
+        }
+        return quorums.standInsOf(round.key()).stream()
+                .filter(node -> !round.asked.contains(node))
+                .toList();
+    }
+
+    /** A read needs no further copies once it is answered. */
+    private static boolean isOver(Round round) {
+        return round.readsOnly() && round.isAnswered();
+    }
+
+    /** Stand-ins count for the quorum. For a replica without one, the coordinator keeps the hint. */
+    void replace(Round round, List<NodeId> missing, Outbox out) {
+        if (missing.isEmpty() || isOver(round)) {
+            return;
+        }
+        Cell cell = round.written();
+        List<NodeId> standIns = unasked(round);
+        List<NodeId> spare = List.of();
+        if (round.isAnswered()) {
+            standIns = standIns.subList(0, Math.min(missing.size(), standIns.size()));
+        } else if (rules.sloppy()) {
+            spare = missing.stream().filter(node -> !round.asked.contains(node)).toList();
+            explain(cell == null ? "the replicas" : NodeId.list(missing), standIns, out);
+        }
+        List<NodeId> asked = Stream.concat(spare.stream(), standIns.stream()).toList();
+        round.asked = Stream.concat(round.asked.stream(), asked.stream()).toList();
+        if (cell == null) {
+            asked.forEach(node -> coordinator.get(round, node, out));
+            return;
+        }
+        spare.forEach(node -> coordinator.put(round, node, cell, out));
+        for (int i = 0; i < standIns.size(); i++) {
+            putHint(round, missing.get(i % missing.size()), standIns.get(i), cell, out);
+        }
+        if (rules.hints() && !round.readsOnly()) {
+            missing.stream()
+                    .skip(standIns.size())
+                    .forEach(home -> keepHint(round, home, cell, out));
         }
     }
 
-    /**
-     * Writes to stand-ins, which count for the quorum. For a replica without one, the coordinator keeps the hint, unless
-     * the request only reads.
-     */
-    private void writeElsewhere(Round round, Cell cell, Outbox out) {
-        List<NodeId> missing = round.replicas.stream()
-                .filter(node -> !round.acknowledged.contains(node))
-                .toList();
-        List<NodeId> standIns = standIns(round, round.acknowledged.size());
-        if (!standIns.isEmpty() && !round.isAnswered()) {
+    private void explain(String missing, List<NodeId> standIns, Outbox out) {
+        if (!standIns.isEmpty()) {
             out.refuses(
                     context.self(),
-                    to -> to.value("it had stopped waiting for " + NodeId.list(missing)
-                            + ", and asked " + NodeId.list(standIns) + " to stand in"));
-        }
-        for (int i = 0; i < missing.size(); i++) {
-            NodeId home = missing.get(i);
-            if (i < standIns.size()) {
-                putHint(round, home, standIns.get(i), cell, out);
-            } else if (rules.hints() && !round.readsOnly()) {
-                keepHint(round, home, cell, out);
-            }
+                    to -> to.value("it had stopped waiting for " + missing + ", and asked "
+                            + NodeId.list(standIns) + " to stand in"));
         }
     }
 
     private void putHint(Round round, NodeId home, NodeId standIn, Cell cell, Outbox out) {
-
+        round.homes.put(standIn, home);
         if (standIn.equals(context.self())) {
-            keepHint(round, home, cell, out);
+            replica.keepHint(
+                    new Replica.Hint(home, round.key(), cell, context.clock().nowNanos()), out);
             coordinator.onAcknowledged(round, standIn, out);
         } else {
             out.send(standIn, new PutHint(round.ticket, home, round.key(), cell));
@@ -84,6 +103,7 @@ final class StandIns {
     }
 
     private void keepHint(Round round, NodeId home, Cell cell, Outbox out) {
+        round.hinted.add(home);
         long now = context.clock().nowNanos();
         if (rules.hintWindowNanos() > 0
                 && replica.hasHintBefore(home, now - rules.hintWindowNanos())) {
@@ -94,12 +114,5 @@ final class StandIns {
             return; // away for too long: only a repair brings this replica up to date
         }
         replica.keepHint(new Replica.Hint(home, round.key(), cell, now), out);
-    }
-
-    /** One for each replica that is missing, as far as there are other nodes; none without a sloppy quorum. */
-    private List<NodeId> standIns(Round round, int answered) {
-        int missing = rules.sloppy() ? round.replicas.size() - answered : 0;
-        List<NodeId> standIns = quorums.standInsOf(round.key());
-        return standIns.subList(0, Math.min(missing, standIns.size()));
     }
 }
