@@ -16,6 +16,7 @@ final class DuringFlush implements ParallelFlush {
     // As of the last flush
     private long epoch;
     private boolean wasPrimary;
+    private boolean wasRecovering;
 
     DuringFlush(Replica replica, Replication replication, Requests requests) {
         this.replica = replica;
@@ -27,6 +28,7 @@ final class DuringFlush implements ParallelFlush {
     public void flushed() {
         epoch = replica.epoch();
         wasPrimary = replica.role() instanceof Primary;
+        wasRecovering = replica.isRecovering();
         replica.state().undo().flushed(replica.applied());
     }
 
@@ -34,6 +36,7 @@ final class DuringFlush implements ParallelFlush {
     public boolean handles(Message message) {
         return message instanceof Request request
                 && request.command().readsOnly()
+                && !wasRecovering
                 && epoch == replica.epoch()
                 && wasPrimary == (replica.role() instanceof Primary)
                 && replica.state().undo().canAnswer(request.atLeast(), replica.applied())

@@ -95,6 +95,18 @@ sealed interface PrimaryBackupMessage extends Message {
         }
     }
 
+    /**
+     * Primary to backup: my log counts as done up to this entry (Liskov and Cowling, "Viewstamped replication revisited",
+     * section 4.1, step 6).
+     */
+    record Commit(long epoch, Version done, @Nullable Incarnation author)
+            implements PrimaryBackupMessage {
+        @Override
+        public void describe(Description to) {
+            to.word("Commit").put("epoch", epoch).put("done", done);
+        }
+    }
+
     /** Backup to primary: I lack earlier entries, so send your log from this position. */
     record Missing(long epoch, long from) implements PrimaryBackupMessage {
         @Override
@@ -170,8 +182,9 @@ sealed interface PrimaryBackupMessage extends Message {
      * @param primary whether it is the primary of this epoch
      * @param last the last entry of its log
      * @param done the position up to which clients may know that their changes are done
-     * @param inSync for a primary, the backups that have all these changes
+     * @param inSync for a primary, the backups that keep up with it
      * @param content whether a backup hears the primary, if the watchers want to know
+     * @param sentNanos when it was sent, by the replica's clock; a {@link Lease} repeats it
      */
     record Report(
             long epoch,
@@ -179,7 +192,8 @@ sealed interface PrimaryBackupMessage extends Message {
             Version last,
             long done,
             List<NodeId> inSync,
-            boolean content)
+            boolean content,
+            long sentNanos)
             implements PrimaryBackupMessage {
         @Override
         public void describe(Description to) {
@@ -189,6 +203,14 @@ sealed interface PrimaryBackupMessage extends Message {
             } else if (content) {
                 to.word("hears the primary");
             }
+        }
+    }
+
+    /** Watcher to replica: I have your report of that instant, and will not miss you until 'failover-after' has passed. */
+    record Lease(long epoch, long sentNanos) implements PrimaryBackupMessage {
+        @Override
+        public void describe(Description to) {
+            to.word("Lease").put("epoch", epoch);
         }
     }
 

@@ -4,6 +4,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Acknowledge;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Appoint;
+import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Commit;
+import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Lease;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Missing;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Ping;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Promise;
@@ -75,6 +77,8 @@ final class PrimaryBackupNode implements Node {
         } else if (message instanceof Acknowledge acknowledge) {
             replication.onAcknowledge(from, acknowledge, out);
             switchover.proceed(out);
+        } else if (message instanceof Commit commit) {
+            replication.onCommit(commit, out);
         } else if (message instanceof Missing missing) {
             replication.onMissing(from, missing, out);
         } else if (message instanceof Superseded superseded) {
@@ -87,8 +91,10 @@ final class PrimaryBackupNode implements Node {
             failover.onPropose(from, propose, out);
         } else if (message instanceof Promise promise) {
             failover.onPromise(from, promise, out);
-        } else if (message instanceof Ping ping) {
-            watched.onPing(from, ping, out);
+        } else if (message instanceof Ping) {
+            watched.onPing(from, out);
+        } else if (message instanceof Lease lease) {
+            replica.heardBy(from, lease.sentNanos());
         } else if (message instanceof Appoint appoint) {
             watched.onAppoint(appoint, out);
         } else if (message instanceof Promote promote) {

@@ -39,7 +39,8 @@ public final class PrimaryBackupProtocol implements Protocol {
                             "async",
                             Spelling.all(Rules.Wait.values()),
                             "How many backups must have a change before the primary acknowledges it: all of them,"
-                                    + " as many as 'acks' says, or none.")
+                                    + " as many as 'acks' says, or none. With 'sync', a new primary also waits for the failed one;"
+                                    + " 'semi-sync' survives that failure.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.number("acks", "1", "How many backups must have a change, with 'semi-sync'.")
                     .needing(Requirement.choice("replication", "semi-sync")),
@@ -83,7 +84,7 @@ public final class PrimaryBackupProtocol implements Protocol {
                             Spelling.all(Rules.Promotes.values()),
                             "Whom watchers promote, of the replicas that they hear: the one whose log goes"
                                     + " furthest; the first; one that was in sync when they last heard the old"
-                                    + " primary (Kafka's in-sync replicas); or one that has all that was done then"
+                                    + " primary (Kafka's in-sync replicas; with 'async' it may lag by 'failover-after'); or one that has all that was done then"
                                     + " (Kafka's eligible leader replicas, KIP-966).")
                     .needing(Requirement.choice("failover", "watchers")),
             Setting.flag(

@@ -141,6 +141,13 @@ final class Reasons {
                         + " to acknowledge the log with which it had started"));
     }
 
+    void refusesWhileRecovering(Request request, Outbox out) {
+        out.refuses(
+                request.client(),
+                to -> to.word(
+                        "it had restarted, and did not know yet how much of its log was done"));
+    }
+
     void handsOver(Request request, NodeId successor, Outbox out) {
         out.refuses(request.client(), to -> to.value("it was handing over to " + successor));
     }

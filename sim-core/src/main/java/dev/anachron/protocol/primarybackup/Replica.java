@@ -46,7 +46,10 @@ final class Replica {
     /** The last position that it received, even if it could not use the entry. */
     private long heardOf;
 
-    /** When each watcher was last heard. */
+    /** The length of the log at its restart, as far as these entries are still there. */
+    private long restored;
+
+    /** For each watcher, when this node sent the latest report that the watcher has confirmed. */
     private final Map<NodeId, Long> watchersNanos = new TreeMap<>();
 
     Replica(NodeContext context) {
@@ -64,6 +67,7 @@ final class Replica {
                 primary = view.primary();
             }
         }
+        this.restored = log.lastPosition();
         boolean fresh = context.saved().isEmpty();
         this.role = primary ? newPrimary(context.peers()) : new Backup(fresh ? first : null);
     }
@@ -79,7 +83,15 @@ final class Replica {
         noteRole(out);
         if (!(role instanceof Primary)) {
             trustPrimary(out); // it may have heard a primary just before it went down
+            if (rules.showsWholeLog()) {
+                doneUpTo(log.lastPosition(), out); // as PostgreSQL's standby replays its WAL
+            }
         }
+    }
+
+    /** Whether it may show less than before its restart, since it does not save how much is done. */
+    boolean isRecovering() {
+        return done < restored && log.versionAt(done).epoch() < epoch;
     }
 
     NodeId self() {
@@ -193,12 +205,13 @@ final class Replica {
         }
     }
 
-    void heardWatcher(NodeId watcher) {
-        watchersNanos.put(watcher, nowNanos());
+    /** The lease counts from the report's sending, since the watcher's time began no earlier (Gray and Cheriton). */
+    void heardBy(NodeId watcher, long sentNanos) {
+        watchersNanos.merge(watcher, sentNanos, Math::max);
     }
 
     /**
-     * Whether a majority of the watchers was heard so recently that they cannot have promoted
+     * Whether a majority of the watchers has heard it so recently that they cannot have promoted
      * another node.
      */
     boolean isWatched() {
@@ -247,6 +260,7 @@ final class Replica {
      */
     void truncate(long from, Outbox out) {
         log.truncate(from);
+        restored = Math.min(restored, from - 1);
         save(new Kept.Truncated(from), out);
         out.note(new Fact.Truncate(from));
         if (from <= state.applied().position()) {

@@ -3,6 +3,7 @@ package dev.anachron.protocol.primarybackup;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Acknowledge;
+import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Commit;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Missing;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Replicate;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Superseded;
@@ -101,6 +102,15 @@ final class Replication {
         out.send(primary, new Acknowledge(replica.epoch(), upTo, sentNanos));
     }
 
+    /** A backup that lacks the entry learns of it with the next {@link Replicate}. */
+    void onCommit(Commit commit, Outbox out) {
+        if (commit.epoch() == replica.epoch()
+                && replica.role() instanceof Role.Backup
+                && replica.log.has(commit.done(), commit.author())) {
+            replica.doneUpTo(commit.done().position(), out);
+        }
+    }
+
     /**
      * A standby that replays its log shows a change even if no client has been told yet that it is
      * done.
@@ -186,7 +196,7 @@ final class Replication {
                 && !LostEntries.areAcknowledgedBy(message, primary, replica.log)) {
             progress.acknowledged = Math.max(progress.acknowledged, message.upTo());
             progress.heardNanos = Math.max(progress.heardNanos, message.sentNanos());
-            advance(primary, out);
+            advanceAndTell(primary, out);
         }
     }
 
@@ -227,6 +237,18 @@ final class Replication {
         }
     }
 
+    /** Without this news, backups would show a change only with the next change or heartbeat. */
+    private void advanceAndTell(Primary primary, Outbox out) {
+        long before = replica.done();
+        advance(primary, out);
+        long done = replica.done();
+        if (done > before && !rules.showsWholeLog()) {
+            Commit commit = new Commit(
+                    replica.epoch(), replica.log.versionAt(done), replica.log.authorAt(done));
+            primary.backups().forEach(backup -> out.send(backup, commit));
+        }
+    }
+
     /**
      * Semi-synchronous replication waits for a limited time only, and then continues without
      * acknowledgements.
@@ -246,7 +268,7 @@ final class Replication {
         if (replica.role() instanceof Primary primary && timer.epoch() == replica.epoch()) {
             primary.degraded = holdsLease(primary); // without one it may not answer clients alone
             primary.impatient = false;
-            advance(primary, out);
+            advanceAndTell(primary, out);
         }
     }
 

@@ -105,7 +105,10 @@ final class Requests {
 
     private void onRead(Request request, Outbox out) {
         Version applied = replica.applied();
-        if (hasSeen(request.atLeast())) {
+        if (replica.isRecovering()) {
+            replica.reasons.refusesWhileRecovering(request, out);
+            out.reply(request, new Response.Behind(request.serial(), request.attempt(), applied));
+        } else if (hasSeen(request.atLeast())) {
             if (out.keepsLog()) {
                 noteRule(request, out);
             }

@@ -168,6 +168,11 @@ record Rules(
         return replayNanos >= 0;
     }
 
+    /** Whether a backup applies entries without the news that they are done. */
+    boolean showsWholeLog() {
+        return waitsFor == Wait.ASYNC || replays() || acknowledges == Acknowledges.APPLIED;
+    }
+
     boolean has(Bug bug) {
         return bugs.contains(bug);
     }

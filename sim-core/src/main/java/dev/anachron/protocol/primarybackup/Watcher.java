@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Agreed;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Appoint;
+import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Lease;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Missed;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Ping;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Report;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 final class Watcher implements Node {
     private static final String ROLE = "watcher";
 
+    /** Sentinel's bound for the random delay of a further attempt (sentinel.c, SENTINEL_MAX_DESYNC). */
+    private static final long MAX_DESYNC_NANOS = SimTime.SECOND;
+
     private final NodeContext context;
     private final Rules rules;
     private final List<NodeId> replicas;
@@ -51,7 +55,11 @@ final class Watcher implements Node {
     /** The latest epoch for which it agreed to a new primary. */
     private long agreedEpoch = 1;
 
+    /** Until then it grants no lease, since the failover to which it agreed may be under way. */
+    private long failoverUntilNanos = Long.MIN_VALUE;
+
     private final Map<NodeId, Seen> reports = new TreeMap<>();
+    /** The watchers that agree to its own attempt; empty if it makes none. */
     private final List<NodeId> agreeing = new ArrayList<>();
 
     /** With times that count from a ping: whether its own time is over, and the requests that came before. */
@@ -82,7 +90,7 @@ final class Watcher implements Node {
         out.note(new Fact.Role(ROLE, "epoch", epoch, false, RoleKind.OTHER));
         long now = context.clock().nowNanos();
         replicas.forEach(node -> reports.put(
-                node, new Seen(new Report(0, false, Version.NONE, 0, List.of(), false), now)));
+                node, new Seen(new Report(0, false, Version.NONE, 0, List.of(), false, now), now)));
         hearPrimary(out);
         onLook(out);
     }
@@ -91,15 +99,22 @@ final class Watcher implements Node {
      * Restarts the timer with another random time, so that watchers do not all ask each other at
      * once.
      */
-    private void awaitPrimary(Outbox out) {
-        long nanos = context.random().between(rules.minSuspectNanos(), rules.maxSuspectNanos());
+    private void awaitPrimary(long longestNanos, Outbox out) {
+        long nanos = context.random().between(rules.minSuspectNanos(), longestNanos);
         out.setTimer(Suspect.ONLY, rules.silentAfterNanos() + nanos);
+    }
+
+    /** A further attempt comes at a random time, even if 'failover-after' has no range. */
+    private void postponeAttempt(Outbox out) {
+        long leastNanos = rules.minSuspectNanos();
+        long desyncedNanos = SimTime.plus(leastNanos, Math.min(leastNanos / 2, MAX_DESYNC_NANOS));
+        awaitPrimary(Math.max(rules.maxSuspectNanos(), desyncedNanos), out);
     }
 
     private void hearPrimary(Outbox out) {
         suspects = false;
         early.clear();
-        awaitPrimary(out);
+        awaitPrimary(rules.maxSuspectNanos(), out);
     }
 
     @Override
@@ -110,7 +125,9 @@ final class Watcher implements Node {
             onReport(from, report, out);
         } else if (message instanceof Missed missed) {
             onMissed(from, missed, out);
-        } else if (message instanceof Agreed agreed && agreed.epoch() == agreedEpoch) {
+        } else if (message instanceof Agreed agreed
+                && agreed.epoch() == agreedEpoch
+                && !agreeing.isEmpty()) {
             agreed(from, out);
         } else if (message instanceof Appoint appoint && appoint.epoch() > epoch) {
             follow(appoint.epoch(), appoint.primary(), out);
@@ -134,7 +151,7 @@ final class Watcher implements Node {
     }
 
     private void onSuspect(Outbox out) {
-        awaitPrimary(out);
+        postponeAttempt(out);
         suspects = rules.countsFromPing();
         long agreedBefore = agreedEpoch;
         early.forEach((watcher, missed) -> onMissed(watcher, missed, out));
@@ -147,7 +164,6 @@ final class Watcher implements Node {
             return;
         }
         agree(Math.max(epoch, agreedEpoch) + 1, out);
-        agreeing.clear();
         others.forEach(watcher -> out.send(watcher, new Missed(agreedEpoch, primary)));
         agreed(context.self(), out);
         if (!others.isEmpty()) {
@@ -180,6 +196,9 @@ final class Watcher implements Node {
         if (from.equals(primary)) {
             hearPrimary(out);
         }
+        if (grantsLease(from, report)) {
+            out.send(from, new Lease(report.epoch(), report.sentNanos()));
+        }
         if (report.primary() && report.epoch() > epoch) {
             follow(report.epoch(), from, out);
         } else if (report.epoch() < epoch && from.equals(primary)) {
@@ -190,6 +209,14 @@ final class Watcher implements Node {
         } else if (!report.primary()) {
             telling.remove(from);
         }
+    }
+
+    /** Backups get a lease, too, so that a new primary can serve at once. */
+    private boolean grantsLease(NodeId replica, Report report) {
+        boolean mayBeReplaced = replica.equals(primary)
+                && report.epoch() < agreedEpoch
+                && context.clock().nowNanos() < failoverUntilNanos;
+        return rules.fencing() == Rules.Fencing.LEASE && report.epoch() >= epoch && !mayBeReplaced;
     }
 
     /** Old primaries that have yet to be told. */
@@ -208,6 +235,8 @@ final class Watcher implements Node {
 
     private void agree(long next, Outbox out) {
         agreedEpoch = next;
+        agreeing.clear();
+        failoverUntilNanos = SimTime.plus(context.clock().nowNanos(), rules.minSuspectNanos());
         out.save(new Kept.View(next, false));
     }
 
@@ -216,16 +245,25 @@ final class Watcher implements Node {
             // A quorum must each find the primary down (sentinelCheckObjectivelyDown).
             early.put(from, missed);
             out.waits(from, to -> to.word("its own time-out for the primary"));
-        } else if (missed.epoch() > Math.max(epoch, agreedEpoch)
+        } else if (missed.epoch() > epoch
+                && (missed.epoch() > agreedEpoch || yieldsTo(from, missed))
                 && missed.primary().equals(primary)
                 && !hears(primary)
                 && !isContradicted()) {
             agree(missed.epoch(), out);
+            postponeAttempt(out); // or a second failover would follow (sentinelVoteLeader)
             out.note(new Fact.Voted(from, "epoch", missed.epoch()));
             out.send(from, new Agreed(missed.epoch()));
         } else {
             out.refuses(from, to -> to.value(whyNoAgreement(missed)));
         }
+    }
+
+    /** Of two watchers that attempt one epoch, the first in the scenario continues, as in {@link Failover}. */
+    private boolean yieldsTo(NodeId rival, Missed missed) {
+        return missed.epoch() == agreedEpoch
+                && !agreeing.isEmpty()
+                && context.nodes().indexOf(rival) < context.nodes().indexOf(context.self());
     }
 
     private void agreed(NodeId watcher, Outbox out) {

@@ -13,6 +13,8 @@
  * <tr><td>Oki and Liskov, "Viewstamped replication" (1988), sections 3 and 4: views, viewstamps, and the
  *     most up-to-date log of a majority</td><td>{@code Failover.furthest}, {@link
  *     dev.anachron.base.Version}</td></tr>
+ * <tr><td>Liskov and Cowling, "Viewstamped replication revisited" (2012), section 4.1: the message
+ *     COMMIT</td><td>{@code Replication.advanceAndTell}</td></tr>
  * <tr><td>MySQL, "Semisynchronous replication": a number of acknowledgements, changes applied after them
  *     (AFTER_SYNC), and the timeout after which it goes on without</td><td>{@code
  *     Replication.advance}, {@code Replication.onDegrade}</td></tr>

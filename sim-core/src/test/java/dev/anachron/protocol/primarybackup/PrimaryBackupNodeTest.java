@@ -144,7 +144,9 @@ class PrimaryBackupNodeTest {
                 .containsExactly(
                         "· commit 1",
                         "· apply 1@1 c1#1 write x=7",
-                        "→c1 Done #1 7 from 1@1 at 1@1");
+                        "→c1 Done #1 7 from 1@1 at 1@1",
+                        "→n2 Commit epoch=1 done=1@1",
+                        "→n3 Commit epoch=1 done=1@1");
     }
 
     @Test
