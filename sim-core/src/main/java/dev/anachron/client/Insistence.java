@@ -9,11 +9,17 @@ import dev.anachron.base.RandomStream;
  * @param backoffNanos how long it pauses at most before it repeats a request; 0 for no pause
  * @param open whether it sends over a further connection while it waits
  * @param repeatsReads whether an overdue read goes to the next node before the client's retry, which would repeat writes, too
+ * @param allowsForDistance whether it waits longer than its retry for a distant node
  */
-public record Insistence(boolean waits, long backoffNanos, boolean open, boolean repeatsReads) {
+public record Insistence(
+        boolean waits,
+        long backoffNanos,
+        boolean open,
+        boolean repeatsReads,
+        boolean allowsForDistance) {
     /** Of a client that treats reads like writes. */
     public Insistence(boolean waits, long backoffNanos, boolean open) {
-        this(waits, backoffNanos, open, false);
+        this(waits, backoffNanos, open, false, false);
     }
 
     /** Of a client with one connection. */

@@ -102,9 +102,12 @@ final class NodeChooser {
                 && !current.directed
                 && current.tried.size() + 1
                         < able(current.request, current.session).size();
-        return early
-                ? retries.waitNanos(context.reach().distance(current.asked))
-                : settings.retryNanos();
+        Distance distance = context.reach().distance(current.asked);
+        if (early) {
+            return retries.waitNanos(distance);
+        }
+        long tripNanos = settings.insistence().allowsForDistance() ? distance.roundTripNanos() : 0;
+        return Math.max(settings.retryNanos(), SimTime.plus(tripNanos, tripNanos));
     }
 
     /** Chooses the next node, or null if the client should go on waiting. */

@@ -113,7 +113,7 @@ public final class ClientsReader {
                             + " last or the highest one is a mistake. Default: per-shard."),
             new Key(
                     "retry",
-                    "After this long without an answer it asks the next node. Default: 100ms. If a retry"
+                    "After this long without an answer it asks the next node. Default: 100ms, or two round trips to that node if they take longer. If a retry"
                             + " would be another write, as with quorum and gossip, the default repeats only reads."),
             new Key(
                     "backoff",
@@ -389,7 +389,8 @@ public final class ClientsReader {
                 waits,
                 fields.read("backoff", Quantities::positiveDuration, 0L),
                 open,
-                repeatsReads);
+                repeatsReads,
+                fields.find("retry") == null);
     }
 
     private ClientSettings.Active active(Fields fields) {

@@ -18,7 +18,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.workload.register.RegisterWorkload;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,13 +60,14 @@ public final class DistanceNotices {
                 notice(given, name, nanos, amongNodes, problems);
             }
         }
+        noticeEarlyStandIns(given, cluster.settings(), amongNodes, problems);
         noticeSmallMessages(given, setup, amongNodes, problems);
         noticeFixedTimeout(given, written.value("expect") != null, cluster, problems);
         Map<String, ClientSettings> byName = new HashMap<>();
         setup.clients().stream()
                 .filter(plan -> !plan.hasSession())
                 .forEach(plan -> byName.put(plan.settings().id().name(), plan.settings()));
-        Set<String> told = new HashSet<>();
+        boolean told = false;
         for (Tree item : Fields.items(written.value("clients"))) {
             Mapping client = Tree.mappingOf(item, item.place());
             ClientSettings one = byName.get(
@@ -79,14 +79,23 @@ public final class DistanceNotices {
                                 : amongNodes,
                         topology.roundTripNanos(link ->
                                 link.from().equals(one.id()) && one.sees().contains(link.to())));
-                String key = one.timeoutNanos() <= Math.max(tripNanos, one.retryNanos())
-                        ? "timeout"
-                        : "retry";
-                long nanos = key.equals("retry") ? one.retryNanos() : one.timeoutNanos();
-                if (client.find(key) == null && nanos <= tripNanos && told.add(key)) {
-                    notice(client, key, nanos, tripNanos, problems);
+                if (!told && client.find("timeout") == null && one.timeoutNanos() <= tripNanos) {
+                    told = true;
+                    notice(client, "timeout", one.timeoutNanos(), tripNanos, problems);
                 }
             }
+        }
+    }
+
+    /** A sloppy quorum would replace healthy replicas. An early hint does no harm. */
+    private static void noticeEarlyStandIns(
+            Mapping given, Settings settings, long tripNanos, Problems problems) {
+        String key = "replica-timeout";
+        if (settings.has(key)
+                && settings.has("sloppy")
+                && settings.flag("sloppy")
+                && !Tree.keysOf(given.value("settings")).contains(key)) {
+            notice(given, key, settings.duration(key), tripNanos, problems);
         }
     }
 
@@ -98,7 +107,9 @@ public final class DistanceNotices {
         // A file with expectations may show split votes on purpose.
         if (value != null
                 && (!expects || value.place().line() == 0)
-                && cluster.protocol() instanceof RaftProtocol
+                && cluster.protocol().settings().stream()
+                        .anyMatch(one ->
+                                one.name().equals(key) && one.kind() == Setting.Kind.DURATION_RANGE)
                 && cluster.nodes().size() > 1
                 && !Tree.textOf(value).contains("..")) {
             problems.notice(
