@@ -9,6 +9,7 @@ import dev.anachron.load.section.MeasureReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemInPlace;
+import dev.anachron.load.systems.SystemIsolation;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
@@ -159,18 +160,25 @@ public final class KeyAdvice {
 
     /** The user of a system looks for its own settings and levels, not for those of its protocol. */
     private Optional<String> ofSystem(Written one) {
+        boolean isolated = written.stream()
+                .anyMatch(other -> other.section().equals(one.section())
+                        && other.entry().key().equals(SystemIsolation.KEY));
         return systems()
                 .findFirst()
                 .filter(system -> one.section().equals(List.of("cluster", "settings")))
-                .map(system -> system.name() + " has settings such as "
-                        + Stream.of("options", "settings")
-                                .flatMap(part -> Tree.keysOf(system.part(part)).stream())
-                                .toList()
-                        + Stream.of(ConsistencyKeys.READS, ConsistencyKeys.WRITES)
-                                .filter(kind -> !system.levels(kind).isEmpty())
-                                .map(kind -> "; a client's 'consistency." + kind + "' is "
-                                        + Nearest.oneOf(system.levels(kind)))
-                                .collect(Collectors.joining()));
+                .map(system -> isolated
+                                && system.part("settings").find(one.entry().key()) != null
+                        ? system.name() + " has this setting only without '" + SystemIsolation.KEY
+                                + "'"
+                        : system.name() + " has settings such as "
+                                + Stream.of("options", "settings")
+                                        .flatMap(part -> Tree.keysOf(system.part(part)).stream())
+                                        .toList()
+                                + Stream.of(ConsistencyKeys.READS, ConsistencyKeys.WRITES)
+                                        .filter(kind -> !system.levels(kind).isEmpty())
+                                        .map(kind -> "; a client's 'consistency." + kind + "' is "
+                                                + Nearest.oneOf(system.levels(kind)))
+                                        .collect(Collectors.joining()));
     }
 
     private Stream<SystemProfile> systems() {

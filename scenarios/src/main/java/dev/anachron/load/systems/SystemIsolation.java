@@ -25,7 +25,8 @@ public final class SystemIsolation {
     private static final String NODES = "nodes";
 
     /** What the nodes of a replicated shard need from the profile's settings of Raft. */
-    private static final List<String> OF_GROUPS = List.of("election-timeout", "heartbeat");
+    private static final List<String> OF_GROUPS = List.of(
+            "election-timeout", "heartbeat", "pre-vote", "preferred-starts", "step-down-after");
 
     private final SystemProfile profile;
     private final Place place;

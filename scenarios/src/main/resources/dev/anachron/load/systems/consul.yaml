@@ -8,6 +8,7 @@ settings:
   election-timeout: { is: 5s..10s, source: "Server resource requirements: raft_multiplier is 5, so that the heartbeat timeout is 5000 ms; hashicorp/raft draws from one to two of it (https://developer.hashicorp.com/consul/docs/reference/architecture/server)" }
   heartbeat: { is: 500ms, source: "hashicorp/raft, replication.go: a heartbeat every tenth to fifth of the heartbeat timeout" }
   separate-heartbeats: { is: true, source: "hashicorp/raft, replication.go: heartbeats have a thread of their own, which does not wait for the disk" }
+  commit-timeout: { is: 75ms, source: "hashicorp/raft, config.go: CommitTimeout is 50 ms, and random staggering may double it" }
   check-quorum: { is: true, source: "hashicorp/raft, config.go: a leader that reaches no quorum for the leader lease timeout steps down" }
   step-down-after: { is: 2500ms, source: "Server resource requirements: the leader lease timeout is 500 ms times raft_multiplier" }
   pre-vote: { is: true, source: "hashicorp/consul, pull requests 21751 and 21758: pre-vote is on by default" }

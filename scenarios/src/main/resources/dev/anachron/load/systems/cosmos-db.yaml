@@ -8,6 +8,7 @@ settings:
   max-staleness: { is: 300s, source: "Consistency levels and data durability: with several regions the least bound is 100,000 writes or 300 s (with one region 10 writes or 5 s)" }
   preferred: { is: 1, source: "Availability of the SDKs: the primary region is the first of the account's list" }
   preferred-starts: { is: true, source: "ours: an account has its write region from the start" }
+  read-after-contact: { is: true, source: "ours: a region that restarts has its data on its disks, and never answers from an empty store" }
   election-timeout: { is: 1s..2s, source: "ours: longer than any round trip between regions" }
   read-uncommitted: { is: true, source: "Consistency levels: below Strong, a write is committed by the write region alone, whose reads then see it" }
 levels:

@@ -8,6 +8,7 @@ settings:
   tell-commit: { is: true, source: "Alex DeBrie, dynamodb-performance-testing: 99.5 % of reads right after a write saw it, and all of those after 100 ms (https://github.com/alexdebrie/dynamodb-performance-testing)" }
   late-commits: { is: 12%, source: "ours: more than that test suggests, so that a few hundred operations show a stale read" }
   preferred-starts: { is: true, source: "ours: a running service has a leader" }
+  read-after-contact: { is: true, source: "ours: a restarted replica has its data on its disk, and never answers from an empty store" }
   pre-vote: { is: true, source: "Elhemali and others, section 6.2: a follower first asks the other replicas whether they can reach the leader" }
   election-timeout: { is: 2s..2500ms, source: "the same: a new leader waits a couple of seconds for the old lease. The exact range is ours" }
 levels:

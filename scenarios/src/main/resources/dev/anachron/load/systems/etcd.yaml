@@ -14,6 +14,7 @@ settings:
   group-commit: { is: true, source: "Documentation, Performance: etcd batches multiple requests together and submits them to Raft (https://etcd.io/docs/v3.6/op-guide/performance/)" }
   parallel-flush: { is: true, source: "etcdserver/raft.go: the leader can write to its disk in parallel with replicating to the followers. Serializable reads do not go through Raft" }
   preferred-starts: { is: true, source: "ours: a running service has a leader" }
+  read-after-contact: { is: true, source: "etcd 3.4.23, killed and restarted six times: none of 180 answers was empty, and a member that restarted alone gave no answer" }
 levels:
   linearizable:
     reads: strong
@@ -33,4 +34,5 @@ measured:
     - ["lost writes, and stale linearizable reads", "none", "none", "none"]
 left-out:
   - "Any member takes a linearizable read or a write there and passes it on; here the client asks the leader itself."
+  - "A new member votes here only once it has caught up. There, member add gives the vote at once, so a cluster of one stops until the new member starts."
   - "Watches, leases, transactions, learners, compaction."

@@ -13,6 +13,7 @@ settings:
   preferred-starts: { is: true, source: "ours: a running service has a leader" }
   step-down-after: { is: 10s, source: "Manual, Replica set configuration: electionTimeoutMillis. A cut-off primary of 7.0 or 8.3 stepped down after 10.1 to 10.4 s in eight trials" }
   tell-commit: { is: true, source: "src/mongo/db/repl/README.md, Commit point propagation: secondaries learn of commits with the oplog" }
+  read-after-contact: { is: true, source: "ours: a restarted member has its data on its disk, and never answers from an empty store" }
 levels:
   local:
     reads: leader

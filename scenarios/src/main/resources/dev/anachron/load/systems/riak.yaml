@@ -9,6 +9,7 @@ settings:
   read-repair: { is: async, source: "Active anti-entropy: a read repairs replicas that are behind" }
   anti-entropy: { is: 15s, source: "riak_kv.schema: anti_entropy is active, and anti_entropy.trigger_interval is 15s" }
   hints: { is: true, source: "Glossary, Hinted handoff: fallback nodes take writes for replicas that fail, and hand them over" }
+  replica-timeout: { is: 1s, source: "ours: Riak uses fallbacks for nodes that are down, and not for distant ones (riak_core_apl.erl, find_fallbacks)" }
 levels:
   one: { reads: one, writes: one, source: "Replication properties, symbolic names: one replica must respond" }
   quorum: { reads: quorum, writes: quorum, source: "the same: a majority of the replicas" }

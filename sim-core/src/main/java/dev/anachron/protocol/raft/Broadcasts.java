@@ -32,7 +32,7 @@ final class Broadcasts {
     void onHeartbeat(Heartbeat heartbeat, Outbox out) {
         if (server.role() instanceof Leader leader && heartbeat.term() == server.currentTerm()) {
             broadcast(leader, out);
-            out.setTimer(heartbeat, server.settings.heartbeatNanos());
+            out.setTimer(heartbeat, server.settings.appendEveryNanos());
         }
     }
 
@@ -68,9 +68,7 @@ final class Broadcasts {
             }
             send(progress, append, out);
         }
-        if (leader.isAlone()) {
-            acknowledge(leader);
-        }
+        acknowledge(leader); // a sole voter is its own majority
     }
 
     /** Sends a follower the entries that it lacks. */

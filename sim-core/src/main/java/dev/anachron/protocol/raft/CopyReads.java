@@ -36,8 +36,8 @@ final class CopyReads {
     }
 
     void onRead(Request request, Outbox out) {
-        if (server.awaitsContact && request.level().equals(ConsistencyLevel.EVENTUAL)) {
-            server.redirect(request, out); // Consul, rpc.go: canServeReadRequest
+        if (server.awaitsContact) {
+            reads.refuseUntilContact(request, out);
         } else if (!server.hasCopy()) {
             server.redirect(request, out);
         } else if (isLost(request.atLeast())) {
@@ -75,9 +75,13 @@ final class CopyReads {
 
     /**
      * Whether another entry was committed in place of the one that the session has seen. That one was acknowledged
-     * before a majority had it.
+     * before a majority had it. Terms never decrease in a log, so it cannot follow an entry of a later term either.
      */
     private boolean isLost(Version seen) {
+        Version applied = server.replica.applied();
+        if (seen.position() > applied.position() && seen.epoch() < applied.epoch()) {
+            return !server.rules.isSame(seen, applied.epoch());
+        }
         return isComparable(seen) && !server.rules.isSame(seen, server.log.termAt(seen.position()));
     }
 

@@ -42,7 +42,7 @@ final class Elections {
 
     /** Figure 2, RequestVote RPC. */
     void onRequestVote(NodeId candidate, RequestVote ask, Outbox out) {
-        if (server.isLoyal() && !ask.transfer()) {
+        if (server.ignores(candidate) && !ask.transfer()) {
             reasons.ignoresCandidate(candidate, out);
             return; // it ignores even the term (section 6, end; dissertation, section 6.4.1)
         }
@@ -190,7 +190,7 @@ final class Elections {
         server.become(leader, out);
         reasons.knowsLeader();
         out.cancelTimer(ElectionTimeout.ONLY);
-        out.setTimer(new Heartbeat(term), server.settings.heartbeatNanos());
+        out.setTimer(new Heartbeat(term), server.settings.appendEveryNanos());
         if (server.settings.separateHeartbeats()) {
             out.setTimer(new SendHeartbeat(term), server.settings.heartbeatNanos());
         }

@@ -201,10 +201,6 @@ final class Leader implements Role {
         return followers.values();
     }
 
-    boolean isAlone() {
-        return learners.isEmpty() ? followers.isEmpty() : learners.containsAll(followers.keySet());
-    }
-
     @Override
     public String text() {
         return "leader";

@@ -41,18 +41,18 @@ public final class LogServer implements ReplicatedLog {
         this.reader = reader;
     }
 
-    /** The settings of a group that serves no clients; the first two can be chosen. */
+    /** The settings of a group that serves no clients; those of its elections can be chosen. */
     private static Settings settings(Settings given) {
         Map<String, Object> all = new TreeMap<>();
         all.put("election-timeout", new Settings.Range(150_000_000, 300_000_000));
         all.put("heartbeat", 50_000_000L);
-        all.put("pre-vote", false);
+        for (String flag : List.of("pre-vote", "preferred-starts", GroupCommit.SETTING.name())) {
+            all.put(flag, given.has(flag) && given.flag(flag));
+        }
+        all.put("step-down-after", given.duration("step-down-after", 0));
         all.put("check-quorum", true);
         all.put("snapshot-every", 0L);
         all.put("members", 0L);
-        all.put(
-                GroupCommit.SETTING.name(),
-                given.has(GroupCommit.SETTING.name()) && given.flag(GroupCommit.SETTING.name()));
         all.put("pipelining", false);
         all.put("reads", "log");
         all.put("lease-clock", "monotonic");

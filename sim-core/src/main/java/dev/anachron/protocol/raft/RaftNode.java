@@ -183,7 +183,7 @@ final class RaftNode implements Node {
             server.reasons.refusesDuringOldLease(request, out);
             out.reply(request, new Response.Busy(request.serial(), request.attempt(), OLD_LEASE));
         } else if (read && request.level().equals(ConsistencyLevel.LEADER)) {
-            reads.answer(request, new ReadBasis.Unchecked(), out);
+            reads.onUncheckedRead(request, out);
         } else if (read && server.settings.reads() != ReadMode.LOG) {
             reads.onStrongRead(leader, request, out);
         } else if (leader.transferee != null) {

@@ -41,6 +41,12 @@ public final class RaftProtocol implements Protocol {
                     "Whether heartbeats are messages of their own, for which neither the leader nor its followers"
                             + " wait for their disks, as in hashicorp/raft. A leader with a slow disk then stays"
                             + " in office."),
+            Setting.duration(
+                            "commit-timeout",
+                            "",
+                            "The longest time between two AppendEntries, from which idle followers learn of commits"
+                                    + " (CommitTimeout in hashicorp/raft). At most 'heartbeat', which is the default.")
+                    .needing(Requirement.flag("separate-heartbeats")),
             Setting.flag(
                     "pre-vote",
                     "false",
@@ -192,8 +198,13 @@ public final class RaftProtocol implements Protocol {
             Setting.flag(
                             "read-after-contact",
                             "false",
-                            "Whether a server refuses reads of its own copy until it has heard a leader since its start.")
-                    .needing(Requirement.level(ConsistencyLevel.EVENTUAL)),
+                            "Whether a server refuses reads of its own copy until a leader has brought it up to date since its"
+                                    + " start. Otherwise a restarted server answers from an empty store.")
+                    .needing(Requirement.level(ConsistencyLevel.EVENTUAL)
+                            .or(Requirement.level(ConsistencyLevel.SESSION))
+                            .or(Requirement.level(ConsistencyLevel.BOUNDED))
+                            .or(Requirement.level(ConsistencyLevel.LEADER))
+                            .or(Requirement.choice("reads", "local"))),
             Setting.flag(
                             "read-uncommitted",
                             "false",

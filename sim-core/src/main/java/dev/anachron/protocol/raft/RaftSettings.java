@@ -15,6 +15,7 @@ import java.util.Set;
  * @param maxElectionNanos the longest election timeout
  * @param heartbeatNanos the time between two heartbeats
  * @param separateHeartbeats whether heartbeats do not wait for disks
+ * @param appendEveryNanos the longest time between two AppendEntries
  * @param preVote whether a server asks for pre-votes before it begins a term
  * @param checkQuorum whether a leader that hears no majority steps down
  * @param stepDownNanos the time without a majority after which it does; 0 for a periodic check
@@ -40,7 +41,7 @@ import java.util.Set;
  * @param maxStalenessNanos the greatest age of the answer to a bounded read
  * @param closedLagNanos how far in the past a follower answers bounded reads
  * @param sessionWaitNanos the time for which a server that is behind keeps a read
- * @param readAfterContact whether a server refuses eventual reads until it has heard a leader
+ * @param readAfterContact whether a server answers reads from its own copy only once a leader has brought it up to date
  * @param readUncommitted whether weak reads at the leader see all writes that it has acknowledged
  * @param failoverWait how long the lease of a failed leader delays its successor
  * @param commitWait whether a leader executes a command only when the time of its entry is
@@ -52,6 +53,7 @@ record RaftSettings(
         long maxElectionNanos,
         long heartbeatNanos,
         boolean separateHeartbeats,
+        long appendEveryNanos,
         boolean preVote,
         boolean checkQuorum,
         long stepDownNanos,
@@ -88,11 +90,18 @@ record RaftSettings(
         Settings.Range election = settings.range("election-timeout");
         boolean groups = settings.has(GroupCommit.SETTING.name())
                 && settings.flag(GroupCommit.SETTING.name());
+        boolean separate =
+                settings.has("separate-heartbeats") && settings.flag("separate-heartbeats");
+        long heartbeatNanos = settings.duration("heartbeat");
         return new RaftSettings(
                 election.lowNanos(),
                 election.highNanos(),
-                settings.duration("heartbeat"),
-                settings.has("separate-heartbeats") && settings.flag("separate-heartbeats"),
+                heartbeatNanos,
+                separate,
+                separate
+                        ? Math.min(
+                                heartbeatNanos, settings.duration("commit-timeout", heartbeatNanos))
+                        : heartbeatNanos,
                 settings.flag("pre-vote"),
                 settings.flag("check-quorum"),
                 settings.duration("step-down-after", 0),

@@ -20,12 +20,28 @@ final class Reads {
 
     void onStrongRead(Leader leader, Request request, Outbox out) {
         if (server.settings.reads() == ReadMode.LOCAL) {
-            answer(request, new ReadBasis.Unchecked(), out);
+            onUncheckedRead(request, out);
         } else if (server.settings.reads() == ReadMode.LEASE) {
             onLeaseRead(leader, request, out);
         } else {
             confirmLeadership(leader, request, out);
         }
+    }
+
+    void onUncheckedRead(Request request, Outbox out) {
+        if (server.awaitsContact) {
+            refuseUntilContact(request, out);
+        } else {
+            answer(request, new ReadBasis.Unchecked(), out);
+        }
+    }
+
+    /** Consul, rpc.go: canServeReadRequest. */
+    void refuseUntilContact(Request request, Outbox out) {
+        out.refuses(
+                request.client(),
+                to -> to.word("its copy had not been brought up to date since its start"));
+        behind(request, server.replica.applied(), out);
     }
 
     /** Whether a strong read would need neither a message nor a timer. */

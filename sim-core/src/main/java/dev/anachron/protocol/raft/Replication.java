@@ -108,5 +108,6 @@ final class Replication {
         if (server.commitUpTo(index, out)) {
             commands.applyCommitted(out);
         }
+        server.awaitsContact = server.awaitsContact && !server.hasCommittedOwnTerm();
     }
 }

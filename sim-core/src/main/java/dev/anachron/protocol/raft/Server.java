@@ -58,7 +58,7 @@ final class Server {
 
     private Role role = new Follower(null);
 
-    /** Whether it refuses eventual reads, since it has neither heard nor been a leader since its start. */
+    /** Whether it answers no read from its own copy, since no leader has brought that up to date since its start. */
     boolean awaitsContact;
 
     /** Until this moment of its own clock it believes that the last leader is alive. */
@@ -179,7 +179,6 @@ final class Server {
 
     void become(Role next, Outbox out) {
         role = next;
-        awaitsContact &= !(next instanceof Leader);
         noteRole(out);
     }
 
@@ -202,7 +201,6 @@ final class Server {
     /** There is a leader in this term, and it is not this server (section 5.2). */
     void hearLeader(NodeId leader, Outbox out) {
         reasons.knowsLeader();
-        awaitsContact = false;
         if (!(role instanceof Follower follower)) {
             becomeFollower(leader, out);
         } else if (!leader.equals(follower.leader())) {
@@ -259,12 +257,12 @@ final class Server {
     }
 
     /**
-     * Whether it ignores candidates. Leases rely on that (dissertation, section 6.4.1), and servers that cannot hear
-     * the leader do not disturb those that can (dissertation, section 4.2.3).
+     * Whether it ignores a candidate. Leases rely on that (dissertation, section 6.4.1). Removed servers, and those that
+     * cannot hear the leader, do not disturb those that can (section 6, at the end; dissertation, section 4.2.3).
      */
-    boolean isLoyal() {
+    boolean ignores(NodeId candidate) {
         boolean forTheLease = settings.reads() == ReadMode.LEASE && heardLeader();
-        return forTheLease || (settings.checkQuorum() && knowsLeader());
+        return forTheLease || ((settings.checkQuorum() || !isMember(candidate)) && knowsLeader());
     }
 
     /** Only a leader serves commands and strong reads (section 8). */

@@ -115,6 +115,22 @@ public final class TransactionsProtocol implements Protocol {
                             "50ms",
                             "With shards: the time between two heartbeats of a leader.")
                     .needing(SHARDS),
+            Setting.flag(
+                            "pre-vote",
+                            "false",
+                            "With shards: whether a node asks the others if they would vote for it before it begins a new term.")
+                    .needing(SHARDS),
+            Setting.flag(
+                            "preferred-starts",
+                            "false",
+                            "With shards: whether the first node of each stands for election as soon as the run begins.")
+                    .needing(SHARDS),
+            Setting.duration(
+                            "step-down-after",
+                            "",
+                            "With shards: how long after the last answers of a majority a leader steps down. Without it, a leader"
+                                    + " checks once per election timeout.")
+                    .needing(SHARDS),
             Setting.number(
                     "initially",
                     "",

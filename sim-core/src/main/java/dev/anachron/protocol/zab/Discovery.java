@@ -103,6 +103,7 @@ final class Discovery {
         long latest = leading.accepted.isEmpty() ? 0 : Collections.max(leading.accepted.values());
         leading.epoch = Math.max(latest, peer.acceptedEpoch()) + 1;
         peer.acceptEpoch(leading.epoch, out);
+        peer.setGiveUpTimer(out); // the limit is for one round trip, as for followers
         leading.accepted.keySet().forEach(to -> out.send(to, new NewEpoch(leading.epoch)));
         synchronization.beginIfPromised(leading, out);
     }

@@ -23,6 +23,7 @@ final class Synchronization {
     void beginIfPromised(Leading leading, Outbox out) {
         if (1 + leading.promised.size() >= peer.context.majority()) {
             leading.phase = Phase.SYNCHRONIZATION;
+            peer.setGiveUpTimer(out);
             peer.enterEpoch(leading.epoch, out);
             leading.lasts.keySet().forEach(follower -> send(leading, follower, out));
             broadcast.beginIfAcknowledged(leading, out);
