@@ -2,10 +2,9 @@ package dev.anachron.answer;
 
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
-import dev.anachron.base.Digits;
 import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
-import dev.anachron.check.measure.Elections;
+import dev.anachron.check.measure.LeaderChanges;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.words.MeasureSentences;
@@ -14,10 +13,10 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.Subjects;
-import dev.anachron.report.Texts;
 import dev.anachron.report.VariantSummary;
 
 import java.util.List;
@@ -42,7 +41,7 @@ record NumberColumns(Report report, boolean complete) {
                                         Subjects.OUTAGE,
                                         "longest-wait",
                                         "lost-writes",
-                                        Elections.LEADER_CHANGES,
+                                        LeaderChanges.NAME,
                                         "aborts")
                                 .filter(name -> report.variants().stream()
                                         .anyMatch(one -> applies(name, one))),
@@ -54,10 +53,6 @@ record NumberColumns(Report report, boolean complete) {
     }
 
     private static Cell cell(Judged judged, String name) {
-        if (name.equals(Elections.LEADER_CHANGES)) {
-            double changes = Elections.leaderChanges(judged.dossier());
-            return Cell.of(Double.isNaN(changes) ? Texts.NOTHING : Digits.grouped((long) changes));
-        }
         String text = Measures.BESIDE_AVAILABILITY.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
@@ -77,14 +72,13 @@ record NumberColumns(Report report, boolean complete) {
         boolean served = !Double.isNaN(Findings.number(judged, "availability"))
                 && !LongestOutage.queuesForLocks(judged);
         return switch (measure) {
-            case "availability" -> served;
+            case "availability" -> served && LoadNotices.showsAvailability(judged);
             case Subjects.OUTAGE -> served && value > 0;
             case "lost-writes" -> value > 0 || (value == 0 && Harm.isKept(judged, "durability"));
-            case Elections.LEADER_CHANGES ->
-                Findings.number(judged, "elections")
-                        > (judged.run().faults().isEmpty()
-                                ? judged.dossier().parts().size()
-                                : 0);
+            case LeaderChanges.NAME ->
+                value > 0
+                        || (Findings.number(judged, "elections") > 0
+                                && !judged.run().faults().isEmpty());
             case "aborts" -> value > 0;
             default -> served && complete;
         };
@@ -97,8 +91,7 @@ record NumberColumns(Report report, boolean complete) {
                         Stream.of(shown.subject()),
                         shown.violations().stream().limit(1).map(Finding::checker))
                 .filter(name -> Findings.measured(judged, name).isPresent()
-                        && (complete || !isInRequests(name, shown)))
-                .map(name -> name.equals("elections") ? Elections.LEADER_CHANGES : name);
+                        && (complete || !isInRequests(name, shown)));
     }
 
     /** A number over several groups of clients is in none of their rows. */

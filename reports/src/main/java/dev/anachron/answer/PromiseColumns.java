@@ -17,29 +17,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The main promise that each variant broke, and the most telling one that it kept. */
+/** The promises that each variant broke, kept, or left undecided. */
 record PromiseColumns(Report report) {
-    /** The promises that most readers know, the strongest first. */
-    static final List<String> USUAL = List.of(
-            "mutual-exclusion",
-            "linearizable",
-            "sequential",
-            "causal",
-            "read-your-writes",
-            "monotonic-reads",
-            "strict-serializable",
-            "serializable",
-            "snapshot-isolation",
-            "read-committed",
-            "agreement",
-            "convergence",
-            "durability");
-
-    static final String LINEARIZABLE = "linearizable";
-
     void addTo(OutcomeTable table) {
-        add(table, "broke", one -> new Cell(brokenText(one), !broken(one).isEmpty()));
-        add(table, "kept in this run", one -> Cell.of(kept(one)));
+        NamedPromises named = new NamedPromises(
+                report.summary().subject(),
+                report.variants().stream().flatMap(this::asked).distinct().toList(),
+                Stream.concat(Stream.of(report.main()), report.variants().stream())
+                        .map(this::row)
+                        .toList());
+        add(table, "broke", one -> brokenCell(one, named.broken(row(one))));
+        add(table, "kept in this run", one -> Cell.of(String.join(", ", named.kept(row(one)))));
         add(table, "undecided", one -> Cell.of(undecided(one)));
         add(
                 table,
@@ -58,49 +46,34 @@ record PromiseColumns(Report report) {
         return BrokenPromises.of(judged, report.summary().variant(judged).violations());
     }
 
-    private String brokenText(Judged judged) {
-        List<String> names = broken(judged);
-        // If only other rows named it, this row would seem to have kept it.
-        boolean alsoLinearizable = !names.contains(LINEARIZABLE)
-                && Findings.is(judged, LINEARIZABLE, Status.INVALID)
-                && brokenAnywhere().anyMatch(LINEARIZABLE::equals);
-        int times = names.equals(List.of("monotonic-reads"))
+    private NamedPromises.Row row(Judged judged) {
+        return new NamedPromises.Row(
+                broken(judged),
+                Findings.names(judged.findings(), Status.INVALID),
+                Findings.names(judged.findings(), Status.VALID).stream()
+                        .filter(name -> Harm.isKept(judged, name))
+                        .toList());
+    }
+
+    private static Cell brokenCell(Judged judged, List<String> names) {
+        return new Cell(
+                names.stream()
+                        .map(name -> name + times(judged, name))
+                        .collect(Collectors.joining(", ")),
+                !names.isEmpty());
+    }
+
+    /** No other cell shows how often reads went back in time. */
+    private static String times(Judged judged, String promise) {
+        int times = promise.equals("monotonic-reads")
                 ? SimilarViolations.backwards(judged).size()
                 : 0;
-        return String.join(", ", names)
-                + (times > 1 ? " (" + Digits.grouped(times) + " times)" : "")
-                + (alsoLinearizable ? ", " + LINEARIZABLE : "");
-    }
-
-    /** The promise of the question, or else one that another variant broke, or else the strongest. */
-    private String kept(Judged judged) {
-        return Stream.of(
-                        Stream.of(report.summary().subject()),
-                        brokenAnywhere(),
-                        USUAL.stream(),
-                        asked(judged))
-                .flatMap(names -> names)
-                .filter(name -> Harm.isKept(judged, name))
-                .findFirst()
-                .map(name -> withLinearizable(name, Harm.isKept(judged, LINEARIZABLE)))
-                .orElse("");
-    }
-
-    /** Another promise alone would suggest that linearizability was not kept. */
-    static String withLinearizable(String kept, boolean linearizable) {
-        return linearizable && USUAL.indexOf(kept) > USUAL.indexOf(LINEARIZABLE)
-                ? kept + ", " + LINEARIZABLE
-                : kept;
-    }
-
-    private Stream<String> brokenAnywhere() {
-        return Stream.concat(Stream.of(report.main()), report.variants().stream())
-                .flatMap(one -> broken(one).stream());
+        return times > 1 ? " (" + Digits.grouped(times) + " times)" : "";
     }
 
     private String undecided(Judged judged) {
         List<String> all = Findings.names(judged.findings(), Status.UNKNOWN);
-        return Stream.of(asked(judged), USUAL.stream(), all.stream())
+        return Stream.of(asked(judged), NamedPromises.USUAL.stream(), all.stream())
                 .flatMap(names -> names)
                 .filter(all::contains)
                 .findFirst()

@@ -3,6 +3,7 @@ package dev.anachron.answer;
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Digits;
+import dev.anachron.check.requests.LatencyRange;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
@@ -10,14 +11,17 @@ import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The latency and staleness of each client group. Requests without an answer count as the slowest. */
-record RequestTable(Report report) {
+final class RequestTable {
     private static final List<Column> COLUMNS = List.of(
             Column.words("variant"),
             Column.words("requests"),
@@ -28,54 +32,94 @@ record RequestTable(Report report) {
             Column.number("stale"),
             Column.number("oldest"));
 
-    /** With too many rows, groups are merged by region, and then altogether. */
-    Table table(int most, List<String> notes) {
-        List<List<Cell>> all = rows(judged -> report.summary().variant(judged).groups());
-        List<List<Cell>> rows = all.size() > most
-                ? rows(judged -> GroupNumbers.regions(judged).stream()
-                        .map(name -> GroupNumbers.of(judged, name))
-                        .toList())
-                : all;
-        if (rows.size() > most) {
-            rows = rows(judged -> List.of(GroupNumbers.of(judged, "")));
-        }
-        if (rows.size() < all.size()) {
-            notes.add("Client groups are merged; --details has each.");
-        }
-        return Table.of(COLUMNS, rows.size() < all.size() ? rows : all);
-    }
+    private final Report report;
+    private final List<Row> rows;
+    private final boolean merged;
 
-    Optional<String> hiddenWaits() {
-        return report.summary().variants().stream()
-                .flatMap(one -> one.groups().stream())
-                .flatMap(one -> one.requests().stream())
-                .filter(RequestTable::hidesWaits)
-                .findFirst()
-                .map(
-                        one ->
-                                "A client sends nothing while it waits, so its p99 understates long waits.");
-    }
+    /** The requests of one kind. A group without any that count has none. */
+    private record Row(
+            Judged judged, GroupNumbers group, @Nullable RequestAccount requests) {}
 
-    private static boolean hidesWaits(RequestAccount requests) {
-        return requests.sent().hasP99() && requests.omissionHidesTail();
-    }
-
-    private List<List<Cell>> rows(Function<Judged, List<GroupNumbers>> groups) {
-        List<List<Cell>> rows = new ArrayList<>();
-        for (Judged judged : report.variants()) {
-            for (GroupNumbers group : groups.apply(judged)) {
-                group.requests().stream()
-                        .filter(one -> one.sent().count() > 0)
-                        .forEach(one -> rows.add(row(judged, group, one)));
+    /** With more rows than this, groups are merged by region, and then altogether. Two groups are there to be compared, and stay apart. */
+    RequestTable(Report report, int most) {
+        this.report = report;
+        List<Row> all = rows(judged -> report.summary().variant(judged).groups());
+        List<Row> fewer = all;
+        if (all.size() > most
+                && report.summary().variants().stream()
+                        .anyMatch(one -> one.groups().size() > 2)) {
+            fewer = rows(judged -> GroupNumbers.regions(judged).stream()
+                    .map(name -> GroupNumbers.of(judged, name))
+                    .toList());
+            if (fewer.size() > most) {
+                fewer = rows(judged -> List.of(GroupNumbers.of(judged, "")));
             }
         }
-        return rows;
+        this.merged = fewer.size() < all.size();
+        this.rows = merged ? fewer : all;
+    }
+
+    Table table(List<String> notes) {
+        if (merged) {
+            notes.add("Client groups are merged; --details has each.");
+        }
+        return Table.of(
+                COLUMNS,
+                rows.stream()
+                        .map(one -> one.requests == null
+                                ? uncounted(one)
+                                : row(one.judged, one.group, one.requests))
+                        .toList());
+    }
+
+    boolean hasRanges() {
+        return rows.stream()
+                .flatMap(one -> Stream.ofNullable(one.requests))
+                .flatMap(one -> latencies(one).stream())
+                .flatMap(Optional::stream)
+                .anyMatch(LatencyRange::isWide);
+    }
+
+    private List<Row> rows(Function<Judged, List<GroupNumbers>> groups) {
+        List<Row> found = new ArrayList<>();
+        for (Judged judged : report.variants()) {
+            for (GroupNumbers group : groups.apply(judged)) {
+                List<Row> own = group.requests().stream()
+                        .filter(one -> one.sent().count() > 0)
+                        .map(one -> new Row(judged, group, one))
+                        .toList();
+                found.addAll(own.isEmpty() ? List.of(new Row(judged, group, null)) : own);
+            }
+        }
+        return found;
+    }
+
+    /** All its requests lay outside the measuring window, or were under way at the end. */
+    private List<Cell> uncounted(Row row) {
+        List<Cell> cells = new ArrayList<>(List.of(
+                RunTable.name(row.judged, report),
+                Cell.of((row.group.name() + " requests").strip()),
+                Cell.of("not measured")));
+        cells.addAll(Collections.nCopies(COLUMNS.size() - cells.size(), Cell.EMPTY));
+        return cells;
+    }
+
+    /** The median, the p99 and the slowest. */
+    private static List<Optional<LatencyRange>> latencies(RequestAccount requests) {
+        return IntStream.of(50, 99, 100)
+                .mapToObj(percentile -> requests.measured()
+                                && (percentile != 99 || requests.sent().hasP99())
+                        ? Optional.of(new LatencyRange(
+                                requests.sent().at(percentile), requests.due().at(percentile)))
+                        : Optional.<LatencyRange>empty())
+                .toList();
     }
 
     private List<Cell> row(Judged judged, GroupNumbers group, RequestAccount requests) {
         Quantiles sent = requests.sent();
-        boolean timed = requests.measured();
-        boolean many = sent.hasP99();
+        List<Cell> latencies = latencies(requests).stream()
+                .map(one -> Cell.of(one.map(LatencyRange::text).orElse("")))
+                .toList();
         boolean stale = group.staleShare().value() > 0;
         boolean reads = requests.kind() == OperationKind.READ
                 ? !group.staleShare().isAbsent()
@@ -85,9 +129,9 @@ record RequestTable(Report report) {
                 Cell.of((group.name() + " " + requests.kind().plural()).strip()),
                 Cell.of(Digits.grouped(requests.answered().size()) + " of "
                         + Digits.grouped(sent.count())),
-                timed ? latency(sent.median()) : Cell.EMPTY,
-                timed && many ? latency(sent.p99()) : Cell.EMPTY,
-                timed ? latency(sent.max()) : Cell.EMPTY,
+                latencies.get(0),
+                latencies.get(1),
+                latencies.get(2),
                 reads
                         ? new Cell(
                                 MeasureSentences.amount("stale-share", group.staleShare(), "%"),
@@ -98,9 +142,5 @@ record RequestTable(Report report) {
                                 MeasureSentences.amount("staleness.max", group.oldest(), "ms"),
                                 true)
                         : Cell.EMPTY);
-    }
-
-    private static Cell latency(Quantiles.Sample sample) {
-        return Cell.of(sample.shortText());
     }
 }

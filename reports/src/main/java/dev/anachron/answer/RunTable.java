@@ -2,6 +2,9 @@ package dev.anachron.answer;
 
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
+import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
@@ -45,16 +48,23 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
                         .toList());
         new NumberColumns(report, complete).addTo(outcomes);
         new PromiseColumns(report).addTo(outcomes);
-        RequestTable requests = new RequestTable(report);
+        RequestTable requests = new RequestTable(report, most);
         List<Table> parts = List.of(
                 new StepTable(report).table(most, notes),
                 new LeaderTable(report).table(),
-                requests.table(most, notes),
+                requests.table(notes),
                 outcomes.table());
         notes.addAll(LoadNotices.measuring(report));
-        if (complete) {
-            requests.hiddenWaits().ifPresent(notes::add);
-            notes.addAll(LoadNotices.byVariant(report, LoadNotices::timeOuts));
+        notes.addAll(TableNotes.ofSkipped(
+                report.variants().stream()
+                        .mapToDouble(one -> Findings.number(one, "requests.skipped")
+                                / Findings.number(one, "requests.offered")),
+                report.variants().stream().anyMatch(LoadNotices::hasClosedClients),
+                requests.hasRanges()));
+        if (report.variants().stream()
+                .anyMatch(one -> Findings.number(one, "stale-reads") > 0
+                        && Harm.isKept(one, BrokenPromises.LINEARIZABLE))) {
+            notes.add(TableNotes.STALE_YET_LINEARIZABLE);
         }
         notes.addAll(LoadNotices.identical(report));
         return new RunTable(parts, notes, outcomes.common("variants"));

@@ -4,15 +4,12 @@ import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
-import dev.anachron.check.measure.Elections;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.picture.view.sweep.Amounts;
-import dev.anachron.report.LoadNotices;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.Spread;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.TableNumbers;
 import dev.anachron.sweep.Tally;
@@ -34,9 +31,6 @@ import java.util.stream.Stream;
  * @param order the indexes of the settings in the order of their rows
  */
 record SweepColumns(Summary summary, List<Integer> order) {
-    private static final int PROMISES_AT_MOST = 3;
-    private static final double NOTABLY_SKIPPED = 0.1;
-    private static final double OFTEN_SKIPPED = 0.25;
     private static final double SATURATED_PERCENT = 95;
 
     List<Tally> tallies() {
@@ -63,29 +57,16 @@ record SweepColumns(Summary summary, List<Integer> order) {
         asked().forEach(curve ->
                 add(table, curve.quantity().label(), curve, SweepColumns::withInterval));
         if (summary.seeds() > 1) {
+            boolean maxima =
+                    any(one -> TableNumbers.MAXIMA.stream().anyMatch(name -> one.mean(name) > 0));
             notes.add("Numbers are means of " + Counts.grouped(summary.seeds(), "seed")
-                    + (asked().isEmpty() ? "." : ", with 95 % intervals in brackets."));
+                    + (asked().isEmpty() ? "." : ", with 95 % intervals in brackets.")
+                    + (maxima ? " “Oldest” and “longest” are maxima." : ""));
         }
         asked().stream()
                 .flatMap(curve -> tooFewSamples(curve.quantity()).stream())
                 .findFirst()
                 .ifPresent(notes::add);
-    }
-
-    /** A mean of maxima hides a rare one, so the largest gets a column if it is far above the mean in any setting. */
-    private void addLargest(OutcomeTable table, String heading, String measure) {
-        Function<Tally, Optional<Spread>> spread = tally ->
-                Optional.ofNullable(tally.measures().get(measure)).filter(one -> one.most() > 0);
-        if (any(tally ->
-                spread.apply(tally).filter(one -> one.most() > 2 * one.mean()).isPresent())) {
-            add(
-                    table,
-                    Column.number(heading),
-                    tally -> spread.apply(tally)
-                            .map(one -> (tally.lowerBounds(measure) > 0 ? "at least " : "")
-                                    + MeasureSentences.number(one.most(), "ms"))
-                            .orElse(""));
-        }
     }
 
     private Optional<String> tooFewSamples(Quantity quantity) {
@@ -101,29 +82,21 @@ record SweepColumns(Summary summary, List<Integer> order) {
     void addNumbers(OutcomeTable table) {
         for (String name : TableNumbers.OF_SETTINGS) {
             Curve curve = summary.curves().ofTable(name, "");
-            if (asked().stream().noneMatch(one -> one.quantity().name().equals(name))
+            boolean repeatsAsked =
+                    asked().stream().anyMatch(one -> one.quantity().name().equals(name))
+                            && !(TableNumbers.MAXIMA.contains(name) && summary.seeds() > 1);
+            if (!repeatsAsked
                     && (name.equals("availability")
-                            ? curve.means().getCount() > 0
+                            ? summary.showsAvailability()
                             : curve.means().getMax() > 0)) {
                 add(table, MeasureWords.label(name), curve, SweepColumns::mean);
             }
         }
-        addLargest(table, "longest outage of any run", "unavailable-for");
-        addLargest(table, "oldest read of any run", "staleness.max");
-        if (any(one -> one.tableMean(Elections.LEADER_CHANGES) > 0)) {
+        if (any(one -> skipped(one) > 0)) {
             add(
                     table,
-                    Column.number(MeasureWords.label(Elections.LEADER_CHANGES)),
-                    one -> Double.isNaN(one.tableMean(Elections.LEADER_CHANGES))
-                            ? ""
-                            : Amounts.count(one.tableMean(Elections.LEADER_CHANGES)));
-        }
-        // A client that skips requests flatters their latency, and does not put its load on the
-        // store.
-        boolean ofLoad = asked().stream()
-                .anyMatch(one -> LoadNotices.isOfLoad(one.quantity().name()));
-        if (any(one -> skipped(one) >= (ofLoad ? NOTABLY_SKIPPED : OFTEN_SKIPPED))) {
-            add(table, Column.number("requests skipped"), one -> percent(skipped(one)));
+                    Column.number("requests skipped"),
+                    one -> Double.isNaN(skipped(one)) ? "" : percent(skipped(one)));
         }
         // A queue may stop growing although its node is saturated.
         for (String part : List.of("disk", "processor")) {
@@ -151,54 +124,49 @@ record SweepColumns(Summary summary, List<Integer> order) {
                 one -> inRuns(one.runs() - one.ended(), one.runs()));
     }
 
-    private static double skipped(Tally tally) {
+    static double skipped(Tally tally) {
         return tally.mean("requests.skipped") / tally.mean("requests.offered");
     }
 
     void addPromises(OutcomeTable table) {
+        NamedPromises named = new NamedPromises(
+                MeasureWords.toldBy(summary.variables().about()),
+                List.of(),
+                summary.tallies().stream().map(SweepColumns::row).toList());
         table.add(
                 Column.words("broke"),
                 tallies().stream()
-                        .map(one -> new Cell(broken(one), !one.violated().isEmpty()))
+                        .map(one -> new Cell(
+                                broken(one, named.broken(row(one))),
+                                !one.violated().isEmpty()))
                         .toList());
-        List<String> telling = Stream.of(
-                        Stream.of(MeasureWords.toldBy(summary.variables().about())),
-                        summary.tallies().stream()
-                                .flatMap(one -> one.mainlyBroken().keySet().stream()),
-                        PromiseColumns.USUAL.stream())
-                .flatMap(names -> names)
-                .distinct()
-                .toList();
         add(
                 table,
                 Column.words("kept in these runs"),
-                one -> telling.stream()
-                        .filter(one.held()::contains)
-                        .findFirst()
-                        .map(name -> PromiseColumns.withLinearizable(
-                                name, one.held().contains(PromiseColumns.LINEARIZABLE)))
-                        .orElse(""));
+                one -> String.join(", ", named.kept(row(one))));
         add(
                 table,
                 Column.words("undecided"),
-                one -> Stream.concat(telling.stream(), one.undecided().keySet().stream())
+                one -> Stream.concat(named.telling(), one.undecided().keySet().stream())
                         .flatMap(name -> Stream.ofNullable(one.undecided().get(name))
                                 .map(seeds -> name + " " + inRuns(seeds.count(), one.ended())))
                         .findFirst()
                         .orElse(""));
     }
 
+    private static NamedPromises.Row row(Tally tally) {
+        return new NamedPromises.Row(
+                List.copyOf(tally.mainlyBroken().keySet()),
+                tally.violated().keySet(),
+                tally.held());
+    }
+
     /** Promises that broke equally often are named together. */
-    private String broken(Tally tally) {
+    private String broken(Tally tally, List<String> names) {
         String asked = MeasureWords.toldBy(summary.curves().answer().quantity().name());
         Map<Long, String> byCount = new LinkedHashMap<>();
-        Stream<String> namedElsewhere = Stream.of(PromiseColumns.LINEARIZABLE)
-                .filter(name -> tally.violated().containsKey(name)
-                        && any(one -> one.mainlyBroken().containsKey(name)));
-        Stream.concat(tally.mainlyBroken().keySet().stream(), namedElsewhere)
-                .distinct()
+        names.stream()
                 .sorted(Comparator.comparing(name -> !name.equals(asked)))
-                .limit(PROMISES_AT_MOST)
                 .forEach(name -> byCount.merge(
                         tally.violated(name).count(), name, (some, next) -> some + ", " + next));
         return byCount.entrySet().stream()

@@ -5,6 +5,7 @@ import dev.anachron.answer.Table.Column;
 import dev.anachron.base.Digits;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
@@ -67,8 +68,15 @@ public final class SweepTable {
         columns.addPromises(promises);
         new SweepWindows(columns.tallies()).addTo(numbers, notes);
         sweep.fewSamples().ifPresent(notes::add);
-        if (summary.tallies().stream().anyMatch(SweepTable::hidesOutage)) {
-            notes.add("Few requests meet an outage, so a p99 can hide it.");
+        notes.addAll(TableNotes.ofSkipped(
+                summary.tallies().stream().mapToDouble(SweepColumns::skipped),
+                !summary.tallies().stream()
+                        .allMatch(one -> one.tableMean(TableNumbers.ALL_OPEN) == 1),
+                sweep.hasRanges()));
+        if (summary.tallies().stream()
+                .anyMatch(one -> one.mean("stale-reads") > 0
+                        && one.held().contains(BrokenPromises.LINEARIZABLE))) {
+            notes.add(TableNotes.STALE_YET_LINEARIZABLE);
         }
         List<Table> parts =
                 List.of(asked.table(), sweep.requests(), numbers.table(), promises.table());
@@ -123,10 +131,13 @@ public final class SweepTable {
             Tally tally = summary.tallies().get(setting);
             for (String clients : tally.clients()) {
                 List<Cell> numbers = TableNumbers.OF_CLIENTS.stream()
-                        .map(name -> ofRequests(summary.curves()
-                                .ofTable(name, clients)
-                                .estimates()
-                                .get(setting)))
+                        .map(name -> summary.curves()
+                                .range(name, clients, setting)
+                                .map(range -> Cell.of(range.text()))
+                                .orElseGet(() -> ofRequests(summary.curves()
+                                        .ofTable(name, clients)
+                                        .estimates()
+                                        .get(setting))))
                         .toList();
                 if (!numbers.stream().allMatch(Cell.EMPTY::equals)) {
                     List<Cell> row = new ArrayList<>(names(setting));
@@ -166,11 +177,12 @@ public final class SweepTable {
                         "In a run with under 100 reads or writes, their p99 is the slowest one.");
     }
 
-    private static boolean hidesOutage(Tally tally) {
-        return tally.mean("unavailable-for") > 0
-                && tally.clients().stream()
-                        .flatMap(clients -> Stream.of("latency.read.p99", "latency.write.p99")
-                                .map(name -> TableNumbers.selected(name, clients)))
-                        .noneMatch(p99 -> 4 * tally.tableMean(p99) > tally.mean("unavailable-for"));
+    private boolean hasRanges() {
+        return order.stream()
+                .anyMatch(setting -> summary.tallies().get(setting).clients().stream()
+                        .anyMatch(clients -> TableNumbers.OF_CLIENTS.stream()
+                                .anyMatch(name -> summary.curves()
+                                        .range(name, clients, setting)
+                                        .isPresent())));
     }
 }

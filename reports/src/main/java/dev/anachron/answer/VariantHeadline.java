@@ -18,6 +18,7 @@ import dev.anachron.report.Subjects;
 import dev.anachron.report.UnspreadWrites;
 import dev.anachron.report.VariantSummary;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -109,7 +110,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         VariantHeadline result = result(
                 judged,
                 unharmed && LongestOutage.of(judged).isPresent()
-                        ? "availability"
+                        ? Subjects.ofOutages(List.of(judged))
                         : shown.subject());
         Optional<Harm> harm = ResultSentences.otherHarm(judged, shown);
         String but = Stream.of(

@@ -190,7 +190,7 @@ public record SweepView(
                 overviewFirst ? 0 : all.size(),
                 new Drawn(
                         "Overview",
-                        Svg.render(grid.drawing(SweepCharts.source(summary)), "overview"),
+                        Svg.render(grid.drawing(SweepCharts.sourceOfOverview(summary)), "overview"),
                         Svg.render(grid.stacked(), "narrow-overview"))));
         return all;
     }

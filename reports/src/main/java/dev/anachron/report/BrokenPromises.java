@@ -3,25 +3,33 @@ package dev.anachron.report;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged.Finding;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Chooses the few broken promises that a table names, for runs and sweeps alike. */
 public final class BrokenPromises {
+    public static final String LINEARIZABLE = "linearizable";
+
     private BrokenPromises() {}
 
-    /** The main violation. Any stale read breaks linearizability, so the anomalies of a client's own session follow that one. */
+    /** Chooses them for a run whose violations are ranked. */
     public static List<String> of(Judged judged, List<Finding> ranked) {
         List<String> all = Findings.names(judged.findings(), Status.INVALID);
-        List<String> main = Stream.concat(
-                        ranked.stream().map(Finding::checker).filter(all::contains), all.stream())
-                .limit(1)
-                .toList();
+        return of(
+                Stream.concat(
+                        ranked.stream().map(Finding::checker).filter(all::contains), all.stream()),
+                all);
+    }
+
+    /** The first of the ranked promises, linearizability, and the anomalies that a client sees in its own session. */
+    public static List<String> of(Stream<String> ranked, Collection<String> broken) {
         return Stream.concat(
-                        main.stream(),
-                        Harm.OF_SESSIONS.stream()
-                                .filter(one -> main.contains("linearizable") && all.contains(one)))
+                        ranked.limit(1),
+                        Stream.concat(Stream.of(LINEARIZABLE), Harm.OF_SESSIONS.stream())
+                                .filter(broken::contains))
+                .distinct()
                 .toList();
     }
 

@@ -8,19 +8,18 @@ import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.LongestWait;
-import dev.anachron.check.measure.OkFraction;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.OperationLatency.Among;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.QueueGrowth;
-import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.check.measure.Waits;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.trace.LoadCounts;
 
@@ -29,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,13 +35,6 @@ import java.util.stream.Stream;
 
 /** What a reader must know before believing the numbers of a run. */
 public final class LoadNotices {
-    public static final String SKIPPED = "skipped";
-
-    /** A client keeps its rate if it skips less than one request in this many. */
-    private static final int SKIPPED_ONE_IN = 10;
-
-    private static final double WIDE_GAP = 0.2;
-
     public static final List<String> OF_AVAILABILITY = List.of("availability", "unavailable-for");
 
     /** @param text a sentence without its capital and full stop */
@@ -56,7 +47,6 @@ public final class LoadNotices {
                         UnspreadWrites.notice(judged),
                         overload(judged),
                         readsBehindFlushes(judged),
-                        rate(judged),
                         survivors(judged),
                         fewSamples(judged),
                         deadline(judged),
@@ -101,7 +91,7 @@ public final class LoadNotices {
 
     /** Says what a reader would not expect of numbers that cover the whole run. */
     private static Optional<String> wholeRun(Judged judged) {
-        if (!(Findings.number(judged, "availability") < 1)) {
+        if (!(Findings.number(judged, "availability") < 1) || !showsAvailability(judged)) {
             return Optional.empty();
         } else if (judged.variant().setup().clients().stream()
                 .allMatch(one -> one.workload() == null)) {
@@ -110,7 +100,8 @@ public final class LoadNotices {
         long firstCallNanos = judged.run().history().operations().get(0).invokedNanos();
         return judged.dossier().timeline().leaderships().stream()
                 .limit(1)
-                .filter(first -> first.fromNanos() - firstCallNanos > Deadline.LEAST_NANOS / 2)
+                .filter(first ->
+                        first.fromNanos() - firstCallNanos > ClientDeadline.LEAST_NANOS / 2)
                 .findFirst()
                 .map(first -> "The wait for a first leader counts.");
     }
@@ -133,34 +124,13 @@ public final class LoadNotices {
         return !measuring.window().equals(measuring.givenWindow());
     }
 
-    /** Says so if clients that waited for their time-outs explain why availability is far below the share of successful requests. */
-    public static Optional<String> timeOuts(Judged judged) {
-        Dossier run = judged.dossier();
-        double availability = Findings.number(judged, "availability");
-        Set<NodeId> closed = judged.variant().setup().clients().stream()
-                .filter(one ->
-                        one.workload() != null && !one.settings().insistence().open())
-                .map(one -> one.settings().id())
-                .collect(Collectors.toSet());
-        double waitedNanos = RequestAccount.of(run).stream()
-                .flatMap(one -> one.timedOut().stream())
-                .filter(one -> closed.contains(one.client()))
-                .mapToDouble(one -> RequestAccount.waitNanos(one, run.endNanos()))
-                .sum();
-        return 2 * waitedNanos > (1 - availability) * run.load().loaded().nanos() * closed.size()
-                        && new OkFraction(false).measure(run) - availability > WIDE_GAP
-                ? Optional.of(
-                        "Availability is far below the share of successes, since clients sent nothing until their 'timeout'. With 'arrivals: open' they keep sending.")
-                : Optional.empty();
-    }
-
     /** A sentence for each deadline of the variants if one had an outage, asks about it, or had a long wait. */
     private static List<String> deadlines(Report report) {
         boolean matters = report.variants().stream()
                 .anyMatch(one -> asksAboutAvailability(one)
                         || LongestOutage.of(one).isPresent()
                         || new LongestWait().measure(one.dossier())
-                                > SimTime.toMillis(Deadline.LEAST_NANOS));
+                                > SimTime.toMillis(ClientDeadline.LEAST_NANOS));
         return byVariant(
                 report,
                 one -> Optional.of(one.dossier())
@@ -169,7 +139,7 @@ public final class LoadNotices {
     }
 
     /** Lists each sentence once, with the names of its variants unless all have it. */
-    public static List<String> byVariant(
+    private static List<String> byVariant(
             Report report, Function<Judged, Optional<String>> sentence) {
         Map<String, List<Caveat>> byName = new LinkedHashMap<>();
         report.variants()
@@ -186,7 +156,7 @@ public final class LoadNotices {
         run.byClient().keySet().stream()
                 .sorted()
                 .forEach(client -> clients.computeIfAbsent(
-                                Deadline.nanos(client, run), unused -> new ArrayList<>())
+                                ClientDeadline.nanos(client, run), unused -> new ArrayList<>())
                         .add(client));
         return clients.entrySet().stream()
                 .map(same -> SimTime.length(same.getKey())
@@ -250,57 +220,6 @@ public final class LoadNotices {
                         + ": true' in cluster.settings, local reads do not"));
     }
 
-    /** Most clients skip some requests, which is no news unless the question is about load, or no outage explains a great share. */
-    private static Optional<Notice> rate(Judged judged) {
-        Dossier run = judged.dossier();
-        boolean unexplained = judged.expectations().isEmpty()
-                && LongestOutage.of(judged).isEmpty()
-                && 4 * run.load().skipped().size()
-                        > run.history().operations().size()
-                                + run.load().skipped().size();
-        if (run.load().skipped().isEmpty()
-                || (!unexplained && asked(judged).noneMatch(LoadNotices::isOfLoad))) {
-            return Optional.empty();
-        }
-        Interval window = run.load().measuring().window();
-        Map<NodeId, Long> skips = new LinkedHashMap<>();
-        run.load().skipped().stream()
-                .filter(one -> window.contains(one.atNanos()))
-                .forEach(one -> skips.merge(one.client(), 1L, Long::sum));
-        List<NodeId> behind = new ArrayList<>();
-        long skipped = 0;
-        long offered = 0;
-        for (Map.Entry<NodeId, Long> client : skips.entrySet()) {
-            long due = client.getValue()
-                    + run.byClient().getOrDefault(client.getKey(), List.of()).stream()
-                            .filter(one -> window.contains(one.invokedNanos()))
-                            .count();
-            if (SKIPPED_ONE_IN * client.getValue() >= due) {
-                behind.add(client.getKey());
-                skipped += client.getValue();
-                offered += due;
-            }
-        }
-        // Among many slow clients, a few skip one of their few requests by chance.
-        if (skipped < Math.max(SKIPPED_ONE_IN, RequestCount.OFFERED.measure(run) / 50)) {
-            return Optional.empty();
-        }
-        return Optional.of(new Notice(
-                SKIPPED,
-                (behind.size() == 1
-                                ? "the client " + behind.get(0) + " could not keep its"
-                                : Digits.grouped(behind.size()) + " clients could not keep their")
-                        + " rate, and skipped " + Digits.grouped(skipped) + " of "
-                        + Digits.grouped(offered)
-                        + " requests while waiting for answers; 'arrivals: open' sends them all"));
-    }
-
-    public static boolean isOfLoad(String measure) {
-        return Waits.isLatency(measure)
-                || Stream.of("throughput", "utilisation", "queue", "requests", "messages")
-                        .anyMatch(measure::startsWith);
-    }
-
     private static Optional<Notice> survivors(Judged judged) {
         return judged.variant().expectations().stream()
                 .flatMap(one -> ShownLatency.of(one.subject(), judged.dossier()).stream())
@@ -341,7 +260,8 @@ public final class LoadNotices {
                         && 100
                                         * one.answered().stream()
                                                 .filter(answer -> answer.latencyNanos()
-                                                        < Deadline.nanos(answer.client(), run))
+                                                        < ClientDeadline.nanos(
+                                                                answer.client(), run))
                                                 .count()
                                 < one.answered().size())
                 .findFirst()
@@ -368,6 +288,22 @@ public final class LoadNotices {
         return Stream.concat(
                 Stream.of(judged.variant().setup().measuring().about()),
                 judged.variant().expectations().stream().map(Expectation::subject));
+    }
+
+    /** Whether a client with a rate waits for each answer. */
+    public static boolean hasClosedClients(Judged judged) {
+        return judged.variant().setup().clients().stream()
+                .map(Setup.ClientPlan::settings)
+                .anyMatch(one -> one.pace() instanceof ClientSettings.Pace.Rate
+                        && !one.insistence().open());
+    }
+
+    /** A share of the time says little about a few scripted steps, so it is shown only to those who ask for it. */
+    public static boolean showsAvailability(Judged judged) {
+        Setup setup = judged.variant().setup();
+        return !Steps.isShort(setup)
+                || setup.clients().stream().anyMatch(one -> one.workload() != null)
+                || asked(judged).anyMatch("availability"::equals);
     }
 
     public static boolean asksAboutAvailability(Judged judged) {

@@ -6,7 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Deadline;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Setup;
@@ -210,7 +210,7 @@ public final class Steps {
     private static String result(Operation operation, Dossier run) {
         long timeoutNanos = run.load().client(operation.client()).timeoutNanos();
         return switch (operation.outcome()) {
-            case OK -> answer(operation, Deadline.nanos(operation.client(), run));
+            case OK -> answer(operation, ClientDeadline.nanos(operation.client(), run));
             case FAIL ->
                 (operation.latencyNanos() < timeoutNanos ? "Refused" : "Timed out") + " after "
                         + SimTime.length(operation.latencyNanos()) + ".";

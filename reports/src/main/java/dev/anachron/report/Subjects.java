@@ -2,6 +2,7 @@ package dev.anachron.report;
 
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.LeaderChanges;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Expectation;
@@ -23,8 +24,13 @@ public final class Subjects {
     /** The measure of the longest outage. */
     public static final String OUTAGE = "unavailable-for";
 
-    private static final List<String> OF_WHOLE_RUN =
-            List.of("availability", OUTAGE, "elections", "election-time", "converged-after");
+    private static final List<String> OF_WHOLE_RUN = List.of(
+            "availability",
+            OUTAGE,
+            "elections",
+            LeaderChanges.NAME,
+            "election-time",
+            "converged-after");
 
     private Subjects() {}
 
@@ -54,6 +60,11 @@ public final class Subjects {
         return broken.findFirst().orElse(subject);
     }
 
+    /** The measure that tells of outages when the question names none. */
+    public static String ofOutages(List<Judged> variants) {
+        return variants.stream().anyMatch(LoadNotices::showsAvailability) ? "availability" : OUTAGE;
+    }
+
     /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */
     public static String compared(Report report) {
         RunSummary summary = report.summary();
@@ -65,7 +76,7 @@ public final class Subjects {
             return main.subject();
         }
         if (report.variants().stream().anyMatch(one -> LongestOutage.of(one).isPresent())) {
-            return "availability";
+            return ofOutages(report.variants());
         }
         return Stream.of("latency.read.p50", "latency.write.p50")
                 .filter(name -> report.variants().stream()

@@ -1,9 +1,12 @@
 package dev.anachron.sweep;
 
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.requests.LatencyRange;
 import dev.anachron.report.BrokenPromises;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +72,22 @@ public record Curves(
 
     /** The curve of one of the {@link TableNumbers}. */
     public Curve ofTable(String measure, String clients) {
-        return Objects.requireNonNull(all.get(TableNumbers.selected(measure, clients)));
+        Curve curve = Objects.requireNonNull(all.get(TableNumbers.selected(measure, clients)));
+        return TableNumbers.MAXIMA.contains(measure)
+                ? new Curve(
+                        curve.variables(),
+                        curve.quantity(),
+                        curve.estimates().stream().map(Estimate::largest).toList())
+                : curve;
+    }
+
+    /** The range of a latency in one setting, if the skipped requests would change it much. */
+    public Optional<LatencyRange> range(String measure, String clients, int setting) {
+        return TableNumbers.withSkipped(measure)
+                .flatMap(due -> ofTable(measure, clients)
+                        .estimates()
+                        .get(setting)
+                        .rangeTo(ofTable(due, clients).estimates().get(setting)));
     }
 
     /** Without {@code about}: the first expectation, or else the gravest promise that broke. */
@@ -86,23 +105,31 @@ public record Curves(
     private static void add(Tally tally, Summary.Runs runs, List<Curve> curves) {
         List<DoubleStream.Builder> values =
                 curves.stream().map(one -> DoubleStream.builder()).toList();
-        long[] lowerBounds = new long[curves.size()];
+        List<BitSet> lowerBounds = curves.stream().map(one -> new BitSet()).toList();
         List<String> replays = new ArrayList<>();
+        LongStream.Builder seeds = LongStream.builder();
         try (Stream<RunLine> lines = runs.of(tally.cell())) {
-            lines.forEach(line -> {
+            int index = 0;
+            for (Iterator<RunLine> each = lines.iterator(); each.hasNext(); index++) {
+                RunLine line = each.next();
                 for (int i = 0; i < curves.size(); i++) {
                     if (line.ending() instanceof RunLine.Ran ran) {
                         values.get(i).add(curves.get(i).quantity().in(ran, tally));
-                        lowerBounds[i] += curves.get(i).quantity().isLowerBoundIn(ran) ? 1 : 0;
+                        lowerBounds.get(i).set(index, curves.get(i).quantity().isLowerBoundIn(ran));
                     } else {
                         values.get(i).add(Double.NaN);
                     }
                 }
+                seeds.add(line.seed());
                 if (replays.size() < CANDIDATES) {
                     replays.add(line.replay());
                 }
-            });
+            }
         }
+        // Only a sweep of seeds alone draws single runs.
+        long[] drawn = curves.get(0).variables().factors().isEmpty()
+                ? seeds.build().toArray()
+                : new long[0];
         for (int i = 0; i < curves.size(); i++) {
             curves.get(i)
                     .estimates()
@@ -110,8 +137,9 @@ public record Curves(
                             curves.get(i).quantity(),
                             tally,
                             values.get(i).build().toArray(),
-                            lowerBounds[i],
-                            replays));
+                            lowerBounds.get(i),
+                            replays,
+                            drawn));
         }
     }
 }

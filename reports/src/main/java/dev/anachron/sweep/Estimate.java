@@ -1,15 +1,26 @@
 package dev.anachron.sweep;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.requests.LatencyRange;
+import dev.anachron.check.requests.Quantiles.Sample;
 
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** A quantity in one cell: its mean over the seeds with a 95 % interval, Student's for measures and Wilson's for chances. */
 public final class Estimate {
+
+    /** More dots than these would only cover each other. */
+    public static final int RUNS_AT_MOST = 1000;
+
+    /** The value of a single run. */
+    public record OfRun(long seed, double value, boolean atLeast) {}
 
     private final Quantity quantity;
     private final Tally tally;
@@ -20,23 +31,38 @@ public final class Estimate {
     private final long endless;
     private final boolean signed;
     private final String typical;
+    private final double most;
+    private final List<OfRun> runs;
 
     /**
      * Sums up the runs of a cell.
      *
      * @param values by seed; NaN for a run that does not tell
-     * @param lowerBounds the number of values that are lower bounds
+     * @param lowerBounds the indexes of the values that are lower bounds
      * @param replays the commands of the first runs
+     * @param seeds of the values; empty if single runs are of no interest
      */
     Estimate(
             Quantity quantity,
             Tally tally,
             double[] values,
-            long lowerBounds,
-            List<String> replays) {
+            BitSet lowerBounds,
+            List<String> replays,
+            long[] seeds) {
         this.quantity = quantity;
         this.tally = tally;
-        this.lowerBounds = lowerBounds;
+        this.lowerBounds = lowerBounds.cardinality();
+        this.most =
+                DoubleStream.of(values).filter(one -> !Double.isNaN(one)).max().orElse(Double.NaN);
+        this.runs = IntStream.concat(
+                        IntStream.range(0, Math.min(RUNS_AT_MOST, seeds.length)),
+                        IntStream.range(0, seeds.length)
+                                .filter(i -> values[i] == most)
+                                .limit(1))
+                .distinct()
+                .filter(i -> !Double.isNaN(values[i]))
+                .mapToObj(i -> new OfRun(seeds[i], values[i], lowerBounds.get(i)))
+                .toList();
         DoubleStream.of(values).filter(Double::isFinite).forEach(finite::add);
         this.endless = DoubleStream.of(values).filter(Double::isInfinite).count();
         this.signed = DoubleStream.of(values).anyMatch(one -> one < 0);
@@ -56,6 +82,43 @@ public final class Estimate {
                                         quantity.isChance() || endless > 0
                                                 ? 0
                                                 : (order.size() - 1) / 2));
+    }
+
+    private Estimate(Estimate all) {
+        this.quantity = all.quantity;
+        this.tally = all.tally;
+        this.lowerBounds = all.lowerBounds;
+        this.most = all.most;
+        this.runs = all.runs;
+        DoubleStream.of(most).filter(Double::isFinite).forEach(finite::add);
+        this.endless = Double.isInfinite(most) ? 1 : 0;
+        this.signed = all.signed;
+        this.broken = all.broken;
+        this.typical = all.typical;
+    }
+
+    /** The largest value of any run in place of the mean. It is a lower bound if that of any run is one. */
+    Estimate largest() {
+        return new Estimate(this);
+    }
+
+    /** The first runs that have a value, and the one with the largest; none unless the sweep varies only seeds. */
+    public List<OfRun> runs() {
+        return runs;
+    }
+
+    /** The range from this latency to its estimate for all requests, if that is wide. Sweeps of earlier releases lack some estimates. */
+    public Optional<LatencyRange> rangeTo(Estimate due) {
+        return Double.isFinite(result().value())
+                        && Double.isFinite(due.mean())
+                        && due.measured() == measured()
+                ? Optional.of(new LatencyRange(latency(), due.latency()))
+                        .filter(LatencyRange::isWide)
+                : Optional.empty();
+    }
+
+    private Sample latency() {
+        return new Sample(Math.round(mean() * SimTime.MILLI), lowerBounds > 0);
     }
 
     public Quantity quantity() {

@@ -115,4 +115,10 @@ public record Summary(
                 && tally.vacuous().count() == tally.runs()
                 && tallies.stream().anyMatch(other -> other.vacuous().count() < other.runs());
     }
+
+    /** Whether availability was measured, and stems from more than a few scripted steps. */
+    public boolean showsAvailability() {
+        return curves().ofTable("availability", "").means().getCount() > 0
+                && !tallies().stream().allMatch(one -> one.tableMean(TableNumbers.FEW_STEPS) == 1);
+    }
 }

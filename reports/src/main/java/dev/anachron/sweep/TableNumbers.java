@@ -4,16 +4,19 @@ import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Deadline;
-import dev.anachron.check.measure.Elections;
+import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.ShownLatency;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
+import dev.anachron.report.LoadNotices;
 
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -47,7 +50,10 @@ public record TableNumbers(
 
     /** The measures of each setting. */
     public static final List<String> OF_SETTINGS =
-            List.of("availability", "unavailable-for", "lost-writes", "aborts");
+            List.of("availability", "unavailable-for", "lost-writes", "aborts", LeaderChanges.NAME);
+
+    /** The measures of which a table shows the largest of all runs, since a mean would hide a rare one. */
+    public static final List<String> MAXIMA = List.of("staleness.max", "unavailable-for");
 
     // These times are in milliseconds.
     public static final String FROM = "window.from";
@@ -57,6 +63,12 @@ public record TableNumbers(
 
     /** 1 if the window leaves out the first election, otherwise 0. */
     public static final String AFTER_ELECTION = "window.after-election";
+
+    /** 1 if the run has too few requests for a share of time, otherwise 0. */
+    public static final String FEW_STEPS = "clients.few-steps";
+
+    /** 1 if no client skips requests while it waits for an answer, otherwise 0. */
+    public static final String ALL_OPEN = "clients.open";
 
     /**
      * Measures a run.
@@ -68,7 +80,8 @@ public record TableNumbers(
             Judged judged, List<String> clients, List<String> asked, String subject) {
         Dossier run = judged.dossier();
         SortedMap<String, Double> numbers = measuring(run);
-        numbers.put(Elections.LEADER_CHANGES, Elections.leaderChanges(run));
+        numbers.put(FEW_STEPS, LoadNotices.showsAvailability(judged) ? 0.0 : 1.0);
+        numbers.put(ALL_OPEN, LoadNotices.hasClosedClients(judged) ? 0.0 : 1.0);
         List<String> atLeast = new ArrayList<>();
         for (String name :
                 Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {
@@ -99,7 +112,7 @@ public record TableNumbers(
                 SimTime.toMillis(Math.min(run.endNanos(), measuring.window().toNanos())));
         numbers.put(AFTER_ELECTION, measuring.window().equals(measuring.givenWindow()) ? 0.0 : 1.0);
         for (NodeId client : run.byClient().keySet()) {
-            double millis = SimTime.toMillis(Deadline.nanos(client, run));
+            double millis = SimTime.toMillis(ClientDeadline.nanos(client, run));
             numbers.merge(SHORTEST_DEADLINE, millis, Math::min);
             numbers.merge(LONGEST_DEADLINE, millis, Math::max);
         }
@@ -108,7 +121,17 @@ public record TableNumbers(
 
     static Stream<String> ofClients(List<String> clients) {
         return clients.stream()
-                .flatMap(group -> OF_CLIENTS.stream().map(name -> selected(name, group)));
+                .flatMap(group -> OF_CLIENTS.stream()
+                        .flatMap(name -> Stream.concat(Stream.of(name), withSkipped(name).stream()))
+                        .map(name -> selected(name, group)));
+    }
+
+    /** The name of a latency's estimate for all requests that were due; empty for other measures. */
+    public static Optional<String> withSkipped(String measure) {
+        return OperationLatency.named(measure)
+                .map(one -> new OperationLatency(
+                                one.reads(), OperationLatency.Among.OFFERED, one.percentile())
+                        .name());
     }
 
     /** The name of a measure for some clients: {@code stale-share@europe}. */

@@ -140,14 +140,13 @@ public final class Tally {
         }
     }
 
-    /** The runs of earlier releases did not rank their violations. */
+    /** The runs of earlier releases named fewer promises, or did not rank their violations. */
     private static List<String> mainViolations(Ran ran) {
-        return ran.table().broke().isEmpty()
-                ? ran.violated().stream()
-                        .sorted(BrokenPromises.gravestFirst())
-                        .limit(1)
-                        .toList()
-                : ran.table().broke();
+        return BrokenPromises.of(
+                Stream.concat(
+                        ran.table().broke().stream(),
+                        ran.violated().stream().sorted(BrokenPromises.gravestFirst())),
+                ran.violated());
     }
 
     /** The promises that the tables of single runs name as broken, the gravest first, with the seeds of these runs. */

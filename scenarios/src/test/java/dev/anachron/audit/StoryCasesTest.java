@@ -66,7 +66,7 @@ class StoryCasesTest {
             hidden-crash            |   | but n2 was down, and n3 was paused | , but n3 was paused
             retry-voids-no-answer   |   | but n2 was down; n3 answered | n2 was down, and n3 was paused
             lost-while-down         |   | but n1 was down, and the answer of n3 was lost | Accept to n1 was lost
-            first-missed-write      |   | acknowledged before & it kept the value that it had first | acknowledged 56 ms before
+            first-missed-write      |   | it kept the value that it had first & 2.984 s So ray got a stale read: write x=201 had been | stale read: write x=[34]01
             leader-out-of-sight     |   | since it saw only n1 | ended. n4 stood
             later-versions-lost     |   | 5 Push messages from n1 to n2 were lost | One Push message from n1 to n2 was lost
             ordered-already         |   | n2 waited for 3 of the 4 replicas to commit | to order

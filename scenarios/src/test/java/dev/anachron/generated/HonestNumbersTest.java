@@ -11,9 +11,9 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
-import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
@@ -135,7 +135,7 @@ class HonestNumbersTest {
                                 > 2 * sooner.value()
                                         + (Waits.isLatency(name)
                                                 ? SLACK_MILLIS
-                                                : SimTime.toMillis(Deadline.nanos(
+                                                : SimTime.toMillis(ClientDeadline.nanos(
                                                         one.client(),
                                                         new Dossier(cut.history(), cut.trace())))));
     }

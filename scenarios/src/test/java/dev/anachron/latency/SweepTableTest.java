@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.SweepTable;
 import dev.anachron.answer.Table;
+import dev.anachron.check.requests.LatencyRange;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.cli.Ran;
@@ -91,9 +92,15 @@ class SweepTableTest {
                 if (!requests.answered().isEmpty()) {
                     String kind = reads ? "read" : "write";
                     assertThat(cell(swept, clients, kind + " median"))
-                            .isEqualTo(requests.sent().median().shortText());
+                            .isEqualTo(new LatencyRange(
+                                            requests.sent().median(),
+                                            requests.due().median())
+                                    .text());
                     assertThat(cell(swept, clients, kind + " p99"))
-                            .isEqualTo(requests.sent().p99().shortText());
+                            .isEqualTo(new LatencyRange(
+                                            requests.sent().p99(),
+                                            requests.due().p99())
+                                    .text());
                 }
             }
             GroupNumbers group = GroupNumbers.of(report.main(), clients);

@@ -47,7 +47,7 @@ class ShortOutputTest {
             who-wins                  | n3 became leader in term 2.                                 | requests
             broken-bound              | In ‘estimate’, 211 of 354 reads were stale, by up to 3.6 s. | In ‘base’
             kept-by-luck              | Kept in this run: linearizable.                             | sequential
-            kept-by-luck              | could not keep their rate                                   | Outage
+            kept-by-luck              | Waiting clients skipped                                     | Outage
             slow-read                 | answered 1, after 402 ms.                                   | answered 1, after 2
             region-target             | 'us' is a region; expected region:us                        | unknown target
             """)
@@ -68,7 +68,7 @@ class ShortOutputTest {
                                 .toString())
                         .out()
                         .lines())
-                .hasSizeBetween(20, 32 - pathsOfTheReport);
+                .hasSizeBetween(20, 34 - pathsOfTheReport);
         assertThat(run("dethroned-leader").out().lines()).hasSizeBetween(40, 55 - pathsOfTheReport);
     }
 

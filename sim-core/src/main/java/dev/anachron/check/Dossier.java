@@ -132,6 +132,19 @@ public final class Dossier {
         return trace.aftermath().load();
     }
 
+    /** Whether a request counts in tables, stories and pictures. */
+    public boolean counts(Operation request) {
+        return load().measuring().givenWindow().contains(Math.max(0, request.invokedNanos()))
+                && !isWarmUp(request);
+    }
+
+    /** Whether it only waited for the first leader. A script's step never does, since it may be the only one. */
+    public boolean isWarmUp(Operation request) {
+        return load().warmUp()
+                        .has(request.command(), request.invokedNanos(), request.returnedNanos())
+                && load().client(request.client()).workload().nanos() > 0;
+    }
+
     /** The trace of the run. */
     public Trace trace() {
         return trace;

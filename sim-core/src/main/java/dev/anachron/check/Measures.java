@@ -13,6 +13,7 @@ import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.check.measure.FreshReads;
+import dev.anachron.check.measure.LeaderChanges;
 import dev.anachron.check.measure.LongestQueue;
 import dev.anachron.check.measure.LongestWait;
 import dev.anachron.check.measure.LostAdditions;
@@ -73,6 +74,7 @@ public final class Measures {
                             new DoubleClaims(),
                             new Elections(),
                             new EmptyReads(),
+                            new LeaderChanges(),
                             new LongestQueue(),
                             new LostAdditions(),
                             new LostItems(),

@@ -328,7 +328,8 @@ public final class Client implements Node {
             }
             if (isIdle()) {
                 invoke(command, settings.levels().of(command), true, null, out);
-            } else if (atRate && (pool == null || !pool.send(command))) {
+            } else if (atRate
+                    && (pool == null || context.log().awaitsFirstLeader() || !pool.send(command))) {
                 workload.skipped(command);
                 context.log().skipped(settings.id(), command);
             }

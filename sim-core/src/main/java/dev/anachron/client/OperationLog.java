@@ -27,6 +27,11 @@ public interface OperationLog {
         return false;
     }
 
+    /** Whether the cluster is in its first election, during which an open client piles up no requests. */
+    default boolean awaitsFirstLeader() {
+        return false;
+    }
+
     /** Records a request that was due while its client was busy. */
     default void skipped(NodeId client, Command command) {}
 }

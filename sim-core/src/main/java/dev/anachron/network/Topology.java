@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The latency and the order of links.
@@ -62,23 +63,39 @@ public record Topology(
         return links.getOrDefault(link, standard);
     }
 
-    /** The typical round trip of the slowest of some links. The standard latency always counts. */
+    /** The typical round trip of the slowest of some links, with their slowest type of message. The standard latency always counts. */
     public long roundTripNanos(Predicate<Link> among) {
         Map<String, Long> known = new TreeMap<>();
-        long longest = roundTripNanos(standard, standard, known);
-        for (Link link : links.keySet()) {
+        long oneWay = slowestNanos(standard, types, known);
+        long longest = SimTime.plus(oneWay, oneWay);
+        for (Link link : special()) {
             if (among.test(link)) {
-                longest = Math.max(
-                        longest, roundTripNanos(latency(link), latency(link.reversed()), known));
+                longest = Math.max(longest, roundTripNanos(link, known));
             }
         }
         return longest;
     }
 
-    private static long roundTripNanos(Latency there, Latency back, Map<String, Long> known) {
+    /** The links with latencies of their own. */
+    private List<Link> special() {
+        return Stream.concat(links.keySet().stream(), linkTypes.keySet().stream())
+                .toList();
+    }
+
+    private long roundTripNanos(Link link, Map<String, Long> known) {
+        Link back = link.reversed();
         return SimTime.plus(
-                known.computeIfAbsent(there.text(), text -> there.typicalNanos()),
-                known.computeIfAbsent(back.text(), text -> back.typicalNanos()));
+                slowestNanos(latency(link), types(link), known),
+                slowestNanos(latency(back), types(back), known));
+    }
+
+    private static long slowestNanos(
+            Latency usual, Map<String, Latency> types, Map<String, Long> known) {
+        long nanos = known.computeIfAbsent(usual.text(), text -> usual.typicalNanos());
+        for (Latency one : types.values()) {
+            nanos = Math.max(nanos, known.computeIfAbsent(one.text(), text -> one.typicalNanos()));
+        }
+        return nanos;
     }
 
     /** For each client, the typical round trip of the slowest link that no other client is on. */
@@ -87,11 +104,11 @@ public record Topology(
                 link -> !clients.contains(link.from()) && !clients.contains(link.to()));
         Map<String, Long> known = new TreeMap<>();
         Map<NodeId, Long> own = new LinkedHashMap<>();
-        for (Link link : links.keySet()) {
+        for (Link link : special()) {
             if (clients.contains(link.from()) != clients.contains(link.to())) {
                 own.merge(
                         clients.contains(link.from()) ? link.from() : link.to(),
-                        roundTripNanos(latency(link), latency(link.reversed()), known),
+                        roundTripNanos(link, known),
                         Math::max);
             }
         }

@@ -22,7 +22,7 @@ import java.util.Map;
  */
 public record LoadCounts(
         Measuring measuring,
-
+        WarmUp warmUp,
         Interval loaded,
         Map<NodeId, Client> clients,
         List<Skipped> skipped,
@@ -33,6 +33,7 @@ public record LoadCounts(
     /** This value is used for a history without a run. */
     public static final LoadCounts NONE = new LoadCounts(
             Measuring.WHOLE_RUN,
+            WarmUp.NONE,
             Measuring.WHOLE_RUN.window(),
             Collections.emptyMap(),
             List.of(),
@@ -63,11 +64,5 @@ public record LoadCounts(
     /** The client of this name, or the one that has this connection. */
     public Client client(NodeId id) {
         return clients.getOrDefault(id.owner(), Client.UNKNOWN);
-    }
-
-    /** Whether a request is in the measuring window. A script's step counts even during the first election, since it may be the only one. */
-    public boolean measures(NodeId id, long atNanos) {
-        return measuring.window().contains(atNanos)
-                || (client(id).workload.nanos() == 0 && measuring.givenWindow().contains(atNanos));
     }
 }

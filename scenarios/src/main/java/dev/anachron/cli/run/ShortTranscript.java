@@ -8,7 +8,6 @@ import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Judged;
-import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
@@ -23,9 +22,6 @@ public final class ShortTranscript {
 
     private final Layout layout;
     private final Transcript parts;
-
-    /** The advice on skipped requests is the same for all variants, so it is printed once. */
-    private boolean skipsPrinted;
 
     public ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
@@ -86,10 +82,7 @@ public final class ShortTranscript {
                 ? report.summary().focus(judged).map(focus -> ShortStory.of(judged, focus))
                 : Optional.empty();
         boolean steps = main && met && story.isEmpty() && Steps.captioned(judged);
-        List<Transcript.Field> remarks = parts.remarks(judged).stream()
-                .filter(one -> !(skipsPrinted && one.name().equals(LoadNotices.SKIPPED)))
-                .toList();
-        skipsPrinted |= remarks.stream().anyMatch(one -> one.name().equals(LoadNotices.SKIPPED));
+        List<Transcript.Field> remarks = parts.remarks(judged);
         if (met && story.isEmpty() && !steps && remarks.isEmpty()) {
             return;
         }

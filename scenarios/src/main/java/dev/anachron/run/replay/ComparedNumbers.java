@@ -8,7 +8,6 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
-import dev.anachron.run.Version;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
@@ -39,10 +38,6 @@ public final class ComparedNumbers {
     /** Repeats stored runs for their table. There is none if this program would not come to their results. */
     public static Optional<RunTable> ofStored(Map<String, Comparison.Side> sides)
             throws IOException {
-        if (!sides.values().stream()
-                .allMatch(side -> side.result().version().equals(Version.text()))) {
-            return Optional.empty();
-        }
         try (TraceStores stores = TraceStores.temporary()) {
             List<Scenario> scenarios = new ArrayList<>();
             Map<String, Simulated> runs = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.spi.Settings;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which clients share a row in the table of a sweep. Those of different levels or regions never do. */
+/** Which clients share a row in the table of a sweep. Those of different levels or regions never do, nor two groups. */
 enum Pooling {
     ALL,
     GROUPS,
@@ -24,6 +25,7 @@ enum Pooling {
     static Pooling of(List<Setup> setups) {
         Pooling first = Stream.of(values())
                 .filter(one -> setups.stream().allMatch(setup -> one.suits(setup)))
+                .filter(one -> setups.stream().noneMatch(one::mergesTwoGroups))
                 .findFirst()
                 .orElse(NONE);
         // A single row needs no name.
@@ -32,6 +34,17 @@ enum Pooling {
 
     List<String> rows(Setup setup) {
         return List.copyOf(members(setup).keySet());
+    }
+
+    /** Two groups are there to be compared. A reader and a writer can share a row, since they share no column. */
+    private boolean mergesTwoGroups(Setup setup) {
+        Collection<List<ClientPlan>> groups = GROUPS.members(setup).values();
+        return groups.size() == 2
+                && members(setup).size() == 1
+                && Stream.of(true, false)
+                        .anyMatch(reads -> groups.stream()
+                                .allMatch(group -> group.stream()
+                                        .anyMatch(client -> sends(client, reads, setup))));
     }
 
     private boolean suits(Setup setup) {

@@ -51,7 +51,8 @@ public final class SweepFiles {
         String source = SweepCharts.source(summary);
         Map<String, Drawing> charts = new LinkedHashMap<>();
         SweepOverview.of(summary, summary.variables().question())
-                .ifPresent(grid -> charts.put("overview", grid.drawing(source)));
+                .ifPresent(grid -> charts.put(
+                        "overview", grid.drawing(SweepCharts.sourceOfOverview(summary))));
         SweepCharts.of(summary).forEach((name, figure) -> charts.put(name, figure.drawing(source)));
         charts.forEach((name, drawing) -> {
             String path = SweepFolder.CHARTS + "/" + name;

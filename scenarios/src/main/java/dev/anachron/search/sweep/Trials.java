@@ -283,12 +283,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 || asked.stream()
                         .map(Measure::name)
                         .anyMatch(LoadNotices.OF_AVAILABILITY::contains);
-        List<Caveat> caveats = new ArrayList<>(
-                Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList());
+        List<Caveat> caveats =
+                Caveat.of(judged).stream().map(Caveat::inSweep).distinct().toList();
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(
                     one -> results.put(one.name(), one.measurement(judged.dossier())));
-            LoadNotices.timeOuts(judged).ifPresent(text -> caveats.add(new Caveat(text, false)));
         }
         SortedMap<String, Double> measures = new TreeMap<>();
         results.forEach((name, result) -> measures.put(name, result.value()));

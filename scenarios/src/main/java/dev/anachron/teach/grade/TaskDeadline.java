@@ -1,7 +1,7 @@
 package dev.anachron.teach.grade;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.measure.Deadline;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 
@@ -25,7 +25,8 @@ final class TaskDeadline {
         Setup setup = variant.setup();
         return setup.measuring().deadlineNanos() == 0
                 && variant.expects("availability")
-                && Deadline.defaultNanos(setup.network().topology().roundTripNanos(link -> true))
+                && ClientDeadline.defaultNanos(
+                                setup.network().topology().roundTripNanos(link -> true))
                         < DEADLINE_NANOS
                 && variant.expectations().stream()
                         .noneMatch(one -> one.subject().equals("unavailable-for")

@@ -56,6 +56,12 @@ final class Ancestry {
         return changes.contains(version);
     }
 
+    /** Whether the write of a version replaces the earlier versions. */
+    boolean replaces(Version version) {
+        Write write = versions.find(version);
+        return write != null && replaces(write);
+    }
+
     private void trace(Version now) {
         of = now;
         changes.clear();

@@ -56,6 +56,9 @@ final class VersionRemains implements Remains {
 
     /** By object, the acknowledged versions that are there. */
     private final Map<String, SortedSet<Version>> kept = new LinkedHashMap<>();
+    /** The versions that a newer write had overwritten before a late retry overwrote that one. */
+    private final SortedSet<Version> overwritten = new TreeSet<>();
+
     /** Objects that lost a version of which this may have been the last copy. */
     private final SortedSet<String> doubtful = new TreeSet<>();
 
@@ -109,6 +112,7 @@ final class VersionRemains implements Remains {
     private boolean has(String key, Version version) {
         // A coordinator that had read it may have brought it back within a later version.
         return kept.getOrDefault(key, new TreeSet<>()).contains(version)
+                || overwritten.contains(version)
                 || there(key, new TreeSet<>())
                         .distinct()
                         .anyMatch(now -> ancestry.includes(now, version));
@@ -169,9 +173,26 @@ final class VersionRemains implements Remains {
             return;
         }
         for (String key : doubtful) {
-            kept.getOrDefault(key, new TreeSet<>()).removeIf(version -> !remains(key, version));
+            SortedSet<Version> versionsOfKey = kept.getOrDefault(key, new TreeSet<>());
+            List<Version> gone = versionsOfKey.stream()
+                    .filter(version -> !remains(key, version))
+                    .toList();
+            gone.forEach(versionsOfKey::remove);
+            excuseOverwritten(key, gone);
         }
         doubtful.clear();
+    }
+
+    /** A late retry takes the place of the newest value alone. After a rollback, by contrast, the store has seen none of these. */
+    private void excuseOverwritten(String key, List<Version> gone) {
+        gone.stream()
+                .filter(ancestry::replaces)
+                .reduce((one, other) -> versions.precedes(one, other) ? other : one)
+                .filter(newest -> there(key, new TreeSet<>())
+                        .anyMatch(now -> now.compareTo(newest) > 0 && ancestry.replaces(now)))
+                .ifPresent(newest -> gone.stream()
+                        .filter(version -> versions.precedes(version, newest))
+                        .forEach(overwritten::add));
     }
 
     private void see(ProcessChanged changed) {

@@ -1,9 +1,11 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -38,13 +40,20 @@ final class ClientOutages {
         this.part = part;
         this.workload =
                 part.load().client(client).workload().within(new Interval(0, part.endNanos()));
-        this.deadlineNanos = Deadline.nanos(client, part);
-        this.requests =
-                operations.stream().filter(one -> one.ok() || isMissed(one)).toList();
+        this.deadlineNanos = ClientDeadline.nanos(client, part);
+        this.requests = operations.stream()
+                .filter(one -> (one.ok() || isMissed(one)) && !part.isWarmUp(one))
+                .toList();
         if (workload.nanos() == 0) {
             findInScript();
         } else {
             findInWorkload();
+            Measuring measuring = part.load().measuring();
+            if (measuring.skipsElection()) {
+                Interval running = new Interval(measuring.window().fromNanos(), SimTime.NEVER);
+                outages.replaceAll(outage -> outage.within(running));
+                open.replaceAll(outage -> outage.within(running));
+            }
         }
         outages.removeIf(outage -> outage.nanos() <= 0);
     }

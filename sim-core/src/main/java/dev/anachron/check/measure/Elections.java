@@ -6,8 +6,6 @@ import dev.anachron.check.Silence;
 
 /** The number of elections of a leader. */
 public final class Elections extends AbstractMeasure {
-    public static final String LEADER_CHANGES = "leader-changes";
-
     public Elections() {
         super("elections", "How many epochs (terms, views) had a leader; the shards' together.");
     }
@@ -19,13 +17,5 @@ public final class Elections extends AbstractMeasure {
                 : run.parts().stream()
                         .mapToLong(part -> part.timeline().elections().size())
                         .sum();
-    }
-
-    /** The elections after each shard's first one, which tables show in place of this measure. */
-    public static double leaderChanges(Dossier run) {
-        return new Elections().measure(run)
-                - run.parts().stream()
-                        .filter(part -> !part.timeline().elections().isEmpty())
-                        .count();
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.requests.LatencyRange;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
@@ -12,9 +13,6 @@ import java.util.Optional;
 
 /** A latency as readers get it. A percentile "of reads" counts those without an answer, whichever measure was named. */
 public record ShownLatency(OperationLatency measure, RequestAccount account, boolean atLeast) {
-    /** Skipped requests are mentioned if they multiply the percentile by this. */
-    private static final int FAR_LONGER = 2;
-
     /** The result is empty if the measure is no latency, or has nothing to measure. */
     public static Optional<ShownLatency> of(String name, Dossier run) {
         return OperationLatency.named(name)
@@ -52,8 +50,8 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
     /** The value with the skipped requests, if that is far worse. */
     public Optional<Sample> withSkipped() {
         return Optional.of(in(account.due()))
-                .filter(due -> !value().over()
-                        && (due.over() || due.nanos() > FAR_LONGER * value().nanos()));
+                .filter(due ->
+                        !value().over() && (due.over() || new LatencyRange(value(), due).isWide()));
     }
 
     /** What the value alone would hide, as a clause; empty if nothing. */

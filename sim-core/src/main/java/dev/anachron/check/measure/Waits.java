@@ -193,9 +193,7 @@ public final class Waits {
     /** An open client can get late answers all through an outage, so one request may wait longer than any silence lasts. */
     private static Optional<Wait> slowestOfOpenClient(NodeId client, Dossier shard) {
         return shard.byClient().getOrDefault(client, List.of()).stream()
-                .filter(one -> one.ok()
-                        && !one.client().equals(client)
-                        && shard.load().measures(one.client(), one.invokedNanos()))
+                .filter(one -> one.ok() && !one.client().equals(client) && shard.counts(one))
                 .max(Comparator.comparingLong(Operation::latencyNanos))
                 .filter(one -> Outages.of(shard).byClient().getOrDefault(client, List.of()).stream()
                         .anyMatch(outage -> outage.contains(one.invokedNanos())

@@ -9,6 +9,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Statement;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,14 +100,14 @@ public record WriteOutage(NodeId client, Interval time, boolean atLeast) {
                         .stream()
                         .filter(one -> writes(one)
                                 && one.client().owner().equals(client)
-                                && (!one.ok() || one.latencyNanos() >= Deadline.LEAST_NANOS))
+                                && (!one.ok() || one.latencyNanos() >= ClientDeadline.LEAST_NANOS))
                         .mapToLong(one -> Math.max(
                                 one.invokedNanos(),
                                 one.ok()
                                         ? one.returnedNanos()
                                         : one.returnedNanos() - Outages.NOTABLE_NANOS))
                         .max()
-                        .orElse(noticedNanos));
+                        .orElse(time.fromNanos()));
         List<Operation> answered = all
                 .subList(
                         firstIndex(all, one -> one.invokedNanos() >= time.fromNanos()),

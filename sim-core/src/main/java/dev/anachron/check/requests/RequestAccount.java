@@ -134,7 +134,7 @@ public record RequestAccount(
             if (!clients.test(one.client())
                     || !commands.test(one.command())
                     || one.process() == Operation.BEFORE_ALL
-                    || !load.measures(one.client(), Math.max(0, one.invokedNanos()))) {
+                    || !run.counts(one)) {
                 continue;
             }
             if (isPending(one, run)) {
@@ -298,6 +298,6 @@ public record RequestAccount(
     }
 
     public boolean omissionHidesTail() {
-        return measured() && due.p99().nanos() > 2 * sent.p99().nanos();
+        return measured() && new LatencyRange(sent.p99(), due.p99()).isWide();
     }
 }

@@ -7,19 +7,19 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.LoadCounts;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the latencies of the requests that clients with a {@code rate} skipped. Without them an outage counts as a few
  * slow operations (Gil Tene's "coordinated omission").
  *
  * <p>A skipped request fares like the next one of its kind that the client did send. If it was due during an operation of
- * that kind, it does not end before that operation. The queues that it would have caused are unknown.
+ * that kind, or during one that missed its deadline, it does not end before that operation. The queues that it would have caused are unknown.
  */
 final class SkippedRequests {
     private SkippedRequests() {}
@@ -29,17 +29,38 @@ final class SkippedRequests {
         Map<NodeId, List<Operation>> sent = new LinkedHashMap<>();
         List<Sample> samples = new ArrayList<>();
         for (LoadCounts.Skipped one : run.load().skipped()) {
-            if (commands.test(one.command())
-                    && run.load().measuring().window().contains(one.atNanos())
-                    && clients.test(one.client())) {
-                samples.add(estimate(
+            if (!commands.test(one.command())
+                    || !run.load().measuring().window().contains(one.atNanos())
+                    || !clients.test(one.client())) {
+                continue;
+            }
+            Operation busy = busyWith(one, run);
+            if (busy == null || !run.isWarmUp(busy)) {
+                Sample like = estimate(
                         one.atNanos(),
                         sent.computeIfAbsent(
                                 one.client(), client -> examples(client, commands, run)),
-                        run));
+                        run);
+                long lateNanos = busy == null ? 0 : restOfMissedWaitNanos(busy, one.atNanos(), run);
+                samples.add(new Sample(Math.max(like.nanos(), lateNanos), like.over()));
             }
         }
         return samples;
+    }
+
+    /** The last request that its client had sent. */
+    private static @Nullable Operation busyWith(LoadCounts.Skipped skipped, Dossier run) {
+        List<Operation> all = run.byClient().getOrDefault(skipped.client(), List.of());
+        int next = BinarySearch.firstIndex(all, one -> one.invokedNanos() > skipped.atNanos());
+        return next == 0 ? null : all.get(next - 1);
+    }
+
+    /** A wait within the deadline says nothing about other kinds: local reads stay quick beside distant writes. */
+    private static long restOfMissedWaitNanos(Operation busy, long dueNanos, Dossier run) {
+        long waitNanos = RequestAccount.waitNanos(busy, run.endNanos());
+        return waitNanos < ClientDeadline.nanos(busy.client(), run)
+                ? 0
+                : busy.invokedNanos() + waitNanos - dueNanos;
     }
 
     /** Those of the same kind; any, if the client never got to send one. */

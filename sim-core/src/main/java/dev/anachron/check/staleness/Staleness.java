@@ -47,8 +47,7 @@ public final class Staleness {
     }
 
     /**
-     * Lists the reads that began in the measuring window, of the client, group or region of this name; of all if it is empty.
-     * The first election excuses no stale read.
+     * Lists the reads that count, of the client, group or region of this name; of all if it is empty.
      */
     public static List<ReadStaleness> measured(Dossier run, String name) {
         Measuring measuring = run.load().measuring();
@@ -57,10 +56,7 @@ public final class Staleness {
         }
         Predicate<NodeId> clients = measuring.clients(name);
         return of(run).stream()
-                .filter(one -> clients.test(one.read().client()))
-                .filter(one -> one.stale()
-                        ? measuring.givenWindow().contains(one.read().invokedNanos())
-                        : run.load().measures(one.read().client(), one.read().invokedNanos()))
+                .filter(one -> clients.test(one.read().client()) && run.counts(one.read()))
                 .toList();
     }
 

@@ -8,40 +8,38 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.WarmUp;
 
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Finds the moment from which a cluster is running: every shard has a leader, and the requests that waited for one have returned.
- * A start that meets a fault, needs many attempts or takes three quarters of the measured time has no such moment.
+ * Finds the moment at which every shard has had a leader. A start that meets a fault, needs many attempts or takes three
+ * quarters of the workloads' time has no such moment. Open clients ask it, so it must not depend on what a scenario measures.
  */
 final class FirstElection {
     /** Leaves each node room for a split vote, with pre-votes. */
     private static final int CANDIDACIES_PER_NODE = 4;
 
     private final Shards shards;
-    private final Set<String> leaderless = new LinkedHashSet<>();
-    private final Set<Integer> waiting = new LinkedHashSet<>();
-    private final Set<NodeId> unserved = new LinkedHashSet<>();
+    private final SortedMap<String, Long> leaderNanos = new TreeMap<>();
     private final long latestNanos;
-    private long lastCallNanos = SimTime.NEVER;
     private int candidaciesLeft;
-    private boolean asked;
+    private boolean stood;
     private boolean redirected;
     private boolean notesRoles;
 
-    /** @param loaded the time that is measured if the start counts */
+    /** @param loaded the time in which workloads run */
     FirstElection(Setup setup, Interval loaded) {
         this.shards = setup.cluster().shards();
-        shards.all().forEach(shard -> leaderless.add(shard.name()));
         this.candidaciesLeft = CANDIDACIES_PER_NODE * setup.cluster().nodes().size();
         this.latestNanos = setup.faults().stream()
                 .filter(one ->
                         one.fault().type() != FaultType.TIMEOUT) // it only chooses the leader
                 .mapToLong(one -> disturbsFromNanos(one, setup.cluster()))
-                .reduce(loaded.toNanos() - loaded.nanos() / 4, Math::min);
+                .reduce(threeQuartersNanos(loaded), Math::min);
     }
 
     /** A fault that lasts the whole run shows in the rest of it, unless it causes a failover or prolongs the election. */
@@ -53,19 +51,26 @@ final class FirstElection {
                 : one.atNanos();
     }
 
-    /** The outage of a client that gave up waiting lasts until its next request is answered. */
-    void failed(int operation, NodeId client) {
-        if (waiting.contains(operation)) {
-            unserved.add(client);
-        }
+    static long threeQuartersNanos(Interval time) {
+        return time.toNanos() - time.nanos() / 4;
     }
 
-    void invoked(int operation, NodeId client, long atNanos) {
-        if ((unserved.remove(client) || !leaderless.isEmpty())
-                && atNanos < Math.min(latestNanos, lastCallNanos)) {
-            asked = true;
-            waiting.add(operation);
-        }
+    /** Whether the nodes are still in an ordinary first election. */
+    boolean lasts(long atNanos) {
+        return notesRoles && lacksLeader() && isOrdinary(atNanos);
+    }
+
+    /** An early request counts if it still waits a second after the last first leader, or when a fault strikes. */
+    WarmUp warmUp() {
+        long lastNanos = Collections.max(leaderNanos.values());
+        return new WarmUp(
+                shards,
+                Collections.unmodifiableSortedMap(new TreeMap<>(leaderNanos)),
+                Math.min(latestNanos, lastNanos + SimTime.SECOND));
+    }
+
+    private boolean lacksLeader() {
+        return leaderNanos.size() < shards.all().size();
     }
 
     void redirected() {
@@ -74,37 +79,27 @@ final class FirstElection {
 
     /** Whether clients look for a leader that no fact will announce. */
     boolean needsStates() {
-        return redirected && !notesRoles && !leaderless.isEmpty();
+        return redirected && !notesRoles && lacksLeader();
     }
 
     /** Whether the cluster runs from this role on. */
     boolean endsWith(NodeId node, Fact.Role role, long atNanos) {
         notesRoles = true;
+        stood |= role.stands();
         candidaciesLeft -= role.stands() ? 1 : 0;
         return role.leads() && endsWithLeader(node, atNanos);
     }
 
     boolean endsWithLeader(NodeId node, long atNanos) {
-        boolean first = leaderless.remove(
-                Objects.requireNonNullElse(shards.home(node), shards.all().get(0))
-                        .name());
-        if (first && leaderless.isEmpty()) {
-            // A client that is still unserved after that was not waiting for the election.
-            lastCallNanos = atNanos + SimTime.SECOND;
-        }
-        return first && isOver(atNanos);
+        String shard = Objects.requireNonNullElse(
+                        shards.home(node), shards.all().get(0))
+                .name();
+        boolean first = leaderNanos.putIfAbsent(shard, atNanos) == null;
+        // A store that starts with its primary has no election.
+        return first && !lacksLeader() && (stood || redirected) && isOrdinary(atNanos);
     }
 
-    /** Whether the cluster runs from the return of this operation on. */
-    boolean endsWith(int operation, long atNanos) {
-        return !waiting.isEmpty() && waiting.remove(operation) && isOver(atNanos);
-    }
-
-    private boolean isOver(long atNanos) {
-        return asked
-                && leaderless.isEmpty()
-                && waiting.isEmpty()
-                && candidaciesLeft >= 0
-                && atNanos <= latestNanos;
+    private boolean isOrdinary(long atNanos) {
+        return candidaciesLeft >= 0 && atNanos <= latestNanos;
     }
 }

@@ -46,7 +46,6 @@ public final class HistoryRecorder implements OperationLog {
                 Version.NONE,
                 Version.NONE,
                 null));
-        recorder.load.invoked(id, client);
         recorder.invoked(id, client, command);
         return id;
     }
@@ -69,7 +68,6 @@ public final class HistoryRecorder implements OperationLog {
                 servedBy);
         operations.set(id, ended);
         recorder.completed(ended);
-        recorder.load.returned(ended);
     }
 
     @Override
@@ -80,6 +78,11 @@ public final class HistoryRecorder implements OperationLog {
     @Override
     public void skipped(NodeId client, Command command) {
         recorder.load.skipped(client, command);
+    }
+
+    @Override
+    public boolean awaitsFirstLeader() {
+        return recorder.load.awaitsFirstLeader();
     }
 
     public History finish(Circumstances circumstances) {

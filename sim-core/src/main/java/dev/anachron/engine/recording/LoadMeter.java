@@ -6,7 +6,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.engine.loop.EventLoop;
-import dev.anachron.history.Operation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
@@ -14,6 +13,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.LoadCounts;
+import dev.anachron.trace.WarmUp;
 import dev.anachron.workload.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +35,7 @@ public final class LoadMeter {
     private final @Nullable FirstElection start;
     private Interval loaded;
     private Interval window;
+    private WarmUp warmUp = WarmUp.NONE;
     private long messages;
     private long weakReads;
     private long weakReadsBehindFlush;
@@ -77,37 +78,24 @@ public final class LoadMeter {
                 untilNanos = Math.max(untilNanos, active.toNanos());
             }
         }
-        this.loaded = (untilNanos == 0
-                        ? new Interval(0, setup.durationNanos())
-                        : new Interval(fromNanos, untilNanos))
-                .within(setup.measuring().window());
-        boolean elects = setup.measuring().skipsElection()
+        Interval working = untilNanos == 0
+                ? new Interval(0, setup.durationNanos())
+                : new Interval(fromNanos, untilNanos);
+        this.loaded = working.within(setup.measuring().window());
+        boolean elects = setup.clients().stream().anyMatch(plan -> plan.workload() != null)
                 && !setup.cluster()
                         .service(setup.cluster().shards().all().get(0))
                         .leaderless();
-        this.start = elects ? new FirstElection(setup, loaded) : null;
+        this.start = elects ? new FirstElection(setup, working) : null;
     }
 
-    void invoked(int operation, NodeId client) {
-        if (start != null) {
-            start.invoked(operation, client.owner(), loop.nowNanos());
-        }
-    }
-
-    void returned(Operation operation) {
-        NodeId client = operation.client().owner();
-        LoadCounts.Client plan = operation.ok() ? null : clients.get(client);
-        if (start != null && plan != null && plan.workload().nanos() > 0) {
-            start.failed(operation.id(), client);
-        }
-        if (start != null && start.endsWith(operation.id(), loop.nowNanos())) {
-            beginWindow();
-        }
+    boolean awaitsFirstLeader() {
+        return start != null && start.lasts(loop.nowNanos());
     }
 
     void noted(NodeId node, Fact.Role role) {
         if (start != null && start.endsWith(node, role, loop.nowNanos())) {
-            beginWindow();
+            beginWindow(start);
         }
     }
 
@@ -118,12 +106,17 @@ public final class LoadMeter {
 
     public void leads(NodeId node) {
         if (start != null && start.endsWithLeader(node, loop.nowNanos())) {
-            beginWindow();
+            beginWindow(start);
         }
     }
 
     /** Forgets all counts, except the work that nodes have begun and not yet done. */
-    private void beginWindow() {
+    private void beginWindow(FirstElection election) {
+        if (!setup.measuring().skipsElection()
+                || loop.nowNanos() > FirstElection.threeQuartersNanos(loaded)) {
+            return;
+        }
+        warmUp = election.warmUp();
         window = new Interval(loop.nowNanos(), window.toNanos());
         loaded = loaded.within(window);
         messages = 0;
@@ -227,6 +220,7 @@ public final class LoadMeter {
         }
         return new LoadCounts(
                 setup.measuring().from(window.fromNanos()),
+                warmUp,
                 loaded.within(new Interval(0, loop.nowNanos())),
                 clients,
                 skipped,

@@ -3,8 +3,8 @@ package dev.anachron.explain.outage;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Copy;
@@ -219,7 +219,7 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         && one.returnedNanos() > time.fromNanos()
                         && one.returnedNanos() <= time.toNanos()
                         && time.toNanos() - one.returnedNanos()
-                                < Deadline.nanos(client, story.part))
+                                < ClientDeadline.nanos(client, story.part))
                 .reduce((earlier, later) -> later)
                 .ifPresent(one -> story.add(new Copy.GaveUp(one.returnedNanos(), one)));
     }

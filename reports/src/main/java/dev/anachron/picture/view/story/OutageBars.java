@@ -4,7 +4,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
-import dev.anachron.check.measure.Deadline;
+import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
@@ -110,7 +110,8 @@ final class OutageBars {
                 .map(OutageClaim.Outage::slow);
         String words = slow.map(one -> "this " + OperationKind.of(one.command()).noun() + " took ")
                 .orElseGet(() -> trouble(scene, client, time) + " for ");
-        boolean inTime = slow.isPresent() && time.nanos() < Deadline.nanos(client, scene.part());
+        boolean inTime =
+                slow.isPresent() && time.nanos() < ClientDeadline.nanos(client, scene.part());
         return new Bar(
                 time.fromNanos(),
                 time.toNanos(),

@@ -41,6 +41,7 @@ final class CurveChart {
                         line.getKey(),
                         Role.numbered(number),
                         number % 2 == 1,
+                        Shape.CIRCLE,
                         known,
                         axis.get(),
                         results,
@@ -52,7 +53,10 @@ final class CurveChart {
         }
         return axis.isPresent()
                 ? new Figure(
-                        heading, SweepAxes.of(axis.get(), results.scale()), results, marks.all())
+                        heading,
+                        SweepAxes.of(axis.get(), SweepAxes.scale(axis.get(), quantity, results)),
+                        results,
+                        marks.all())
                 : new Figure(
                         heading,
                         results,
@@ -64,6 +68,7 @@ final class CurveChart {
             String name,
             Role role,
             boolean dashed,
+            Shape shape,
             List<Estimate> line,
             Factor axis,
             Axis.Numbers y,
@@ -73,7 +78,7 @@ final class CurveChart {
         for (Estimate one : line) {
             double x = axis.number(one.cell());
             Vertex at = new Vertex(x, SweepAxes.place(one, y));
-            marks.point(one, role, at, "");
+            marks.point(one, role, shape, at, "");
             if (Double.isFinite(one.result().value()) && !axis.maySwitchOff(one.cell())) {
                 means.add(at);
                 band.addFirst(new Vertex(x, SweepAxes.place(one.low(), y)));
@@ -119,7 +124,7 @@ final class CurveChart {
     }
 
     static void interval(Estimate one, Role role, double y, Axis.Numbers x, SweepMarks marks) {
-        marks.point(one, role, new Vertex(SweepAxes.place(one, x), y), "");
+        marks.point(one, role, Shape.CIRCLE, new Vertex(SweepAxes.place(one, x), y), "");
         if (one.result().isAbsent()) {
             return;
         }

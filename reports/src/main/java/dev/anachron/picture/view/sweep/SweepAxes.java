@@ -10,6 +10,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Axes that fit their numbers, and are logarithmic if those need it. */
 final class SweepAxes {
@@ -21,6 +22,9 @@ final class SweepAxes {
     private static final double VERY_WIDE_RATIO = 75;
     private static final double LOG_RATIO = 8;
 
+    /** Steps count as equal within this ratio, since the values of a range are rounded. */
+    private static final double EVEN_RATIO = 1.25;
+
     private SweepAxes() {}
 
     /** Whether the values are spread more evenly on a logarithmic axis. */
@@ -30,6 +34,17 @@ final class SweepAxes {
                 && values[values.length - 1] >= LOG_RATIO * values[0]
                 && values.length > 2
                 && gaps(values, Scale.LOG).getMax() < gaps(values, Scale.LINEAR).getMax();
+    }
+
+    /** That of the results, unless they are shares or the values are spaced as by {@code scale: log}. */
+    static Scale scale(Factor factor, Quantity quantity, Axis.Numbers results) {
+        if (!suitsLogarithm(factor)) {
+            return results.scale();
+        }
+        DoubleSummaryStatistics steps = gaps(sorted(factor), Scale.LOG);
+        return quantity.unit().equals("%") || steps.getMax() < EVEN_RATIO * steps.getMin()
+                ? Scale.LOG
+                : results.scale();
     }
 
     /** The values have ticks of their own, if there is room for these. */
@@ -68,6 +83,29 @@ final class SweepAxes {
 
     static Axis.Numbers linear(Quantity quantity, List<Estimate> estimates) {
         return of(quantity, estimates, Double.POSITIVE_INFINITY);
+    }
+
+    /** From zero to the largest value of a single run. */
+    static Axis.Numbers ofRuns(Quantity quantity, List<Estimate> estimates) {
+        double most = finite(estimates.stream()
+                        .flatMap(one -> one.runs().stream())
+                        .mapToDouble(Estimate.OfRun::value))
+                .getMax();
+        return around(quantity.label(), quantity.unit(), false, 0, most > 0 ? most : 1);
+    }
+
+    /** Few seeds have a tick each, so that no tick lies between two. */
+    static Axis ofSeeds(long first, long last) {
+        double room = Math.max(0.5, Math.max(Math.ulp((double) last), MARGIN / 2 * (last - first)));
+        Axis.Numbers axis = new Axis.Numbers("seed", "", Scale.LINEAR, first - room, last + room);
+        return last - first >= TICKS_AT_MOST
+                ? axis
+                : new Axis.Ticked(
+                        axis,
+                        LongStream.rangeClosed(first, last)
+                                .asDoubleStream()
+                                .boxed()
+                                .toList());
     }
 
     /** A proportional result is a straight line only if both axes are logarithmic, or neither. So the setting's axis takes this scale. */

@@ -102,6 +102,13 @@ public final class SweepCharts {
                         : Digits.grouped(summary.seeds()) + " seeds, 95 % intervals");
     }
 
+    /** An overview of seeds alone shows runs, and no intervals. */
+    public static String sourceOfOverview(Summary summary) {
+        return SweepOverview.isOfSeeds(summary)
+                ? summary.design().scenario() + " · " + Digits.grouped(summary.seeds()) + " runs"
+                : source(summary);
+    }
+
     private static String whole(Curve curve) {
         return SelectedMeasure.wholeOf(curve.quantity().name());
     }

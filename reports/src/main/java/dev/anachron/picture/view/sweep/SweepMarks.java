@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.check.Measurement;
+import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
@@ -15,7 +16,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Collects the marks of estimates. A mark's colour tells its line, and its shape what went wrong there. */
 final class SweepMarks {
@@ -28,6 +31,7 @@ final class SweepMarks {
     private final Set<String> common = new TreeSet<>();
 
     private final boolean alone;
+    private boolean hasRanges;
 
     /** @param alone whether the chart shows one number, and so must mark what the others would show */
     SweepMarks(boolean alone) {
@@ -38,7 +42,8 @@ final class SweepMarks {
         below.add(series);
     }
 
-    void point(Estimate estimate, Role role, Vertex at, String note) {
+    /** @param usual the shape if nothing went wrong */
+    void point(Estimate estimate, Role role, Shape usual, Vertex at, String note) {
         Measurement result = estimate.result();
         boolean hasNumber = Double.isFinite(result.value());
         if (estimate.leavesRequestsOut()
@@ -49,15 +54,59 @@ final class SweepMarks {
         }
         String label =
                 hasNumber ? note : (note.isEmpty() ? "" : note + ": ") + Amounts.mean(estimate);
-        Shape shape = shape(estimate);
+        Shape shape = shape(estimate, usual);
         points.add(new Series.Points(
-                "", role, shape, List.of(new Series.Point(at, shape != Shape.CIRCLE, label))));
+                "", role, shape, List.of(new Series.Point(at, shape != usual, label))));
         if (alone && hasNumber) {
             brokenPromises(estimate, at);
         }
     }
 
-    private Shape shape(Estimate estimate) {
+    /** A mark for each run, at its seed. */
+    void runs(Estimate all, Role role, Shape usual, Axis.Numbers y) {
+        all.runs().stream()
+                .collect(Collectors.partitioningBy(Estimate.OfRun::atLeast))
+                .forEach((atLeast, some) -> {
+                    if (!some.isEmpty()) {
+                        points.add(new Series.Points(
+                                "",
+                                role,
+                                atLeast ? inLegend(Shape.TRIANGLE, "lower bound") : usual,
+                                some.stream()
+                                        .map(one -> Series.Point.of(
+                                                one.seed(), SweepAxes.place(one.value(), y)))
+                                        .toList()));
+                    }
+                });
+    }
+
+    /** The line of a latency with the requests that waiting clients skipped. */
+    void upperEnd(Role role, List<Vertex> vertices) {
+        below.add(new Series.Line("", role, false, true, vertices));
+        hasRanges = true;
+    }
+
+    /** The ranges of single runs. */
+    void upperEnds(Estimate sent, Estimate due, Role role, Axis.Numbers y) {
+        Map<Long, Double> upper = new TreeMap<>();
+        due.runs().forEach(one -> upper.put(one.seed(), one.value()));
+        for (Estimate.OfRun one : sent.runs()) {
+            range(
+                    role,
+                    new Vertex(one.seed(), SweepAxes.place(one.value(), y)),
+                    new Vertex(
+                            one.seed(),
+                            SweepAxes.place(upper.getOrDefault(one.seed(), one.value()), y)));
+        }
+    }
+
+    void range(Role role, Vertex sent, Vertex due) {
+        below.add(
+                new Series.Ways("", role, Series.Pen.DASHED, List.of(new Series.Link(sent, due))));
+        hasRanges = true;
+    }
+
+    private Shape shape(Estimate estimate, Shape usual) {
         Tally tally = estimate.tally();
         if (2 * tally.overloaded() > tally.runs()) {
             return inLegend(Shape.DIAMOND, "overloaded");
@@ -66,7 +115,7 @@ final class SweepMarks {
         }
         return alone && tally.outcome() == SearchOutcome.NOT_MET
                 ? inLegend(Shape.SQUARE, "missed an expectation")
-                : Shape.CIRCLE;
+                : usual;
     }
 
     private Shape inLegend(Shape shape, String name) {
@@ -95,6 +144,10 @@ final class SweepMarks {
                 .forEach(line ->
                         all.add(new Series.Line("", line.role(), false, true, line.vertices())));
         all.addAll(points);
+        if (hasRanges) {
+            all.add(new Series.Line(
+                    "with skipped requests (estimate)", Role.PLAIN, false, true, List.of()));
+        }
         legend.forEach(
                 (shape, name) -> all.add(new Series.Points(name, Role.PLAIN, shape, List.of())));
         if (!broken.isEmpty()) {
@@ -109,7 +162,7 @@ final class SweepMarks {
         }
         all.addAll(Series.withMarks(new Series.Points(
                 alone ? "some requests got no answer" : "5 % or more got no answer",
-                Role.VIOLATION,
+                Role.PLAIN,
                 Shape.CROSS,
                 unanswered)));
         return all;

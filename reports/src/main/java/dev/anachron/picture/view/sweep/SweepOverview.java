@@ -1,9 +1,11 @@
 package dev.anachron.picture.view.sweep;
 
+import dev.anachron.base.Digits;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.FigureGrid;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.sweep.Curve;
@@ -18,6 +20,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The numbers of a sweep's table against the setting: latency above staleness, and availability below them if there was an outage. */
@@ -36,14 +39,14 @@ public final class SweepOverview {
     private final List<String> colours = new ArrayList<>();
 
     /** One measure of some clients; the kind is {@code reads}, {@code writes} or empty. */
-    private record Source(String clients, String kind, Curve curve) {}
+    private record Source(String measure, String clients, String kind, Curve curve) {}
 
     private SweepOverview(Summary summary) {
         this.summary = summary;
         this.clients = allClients().limit(LINES_AT_MOST).toList();
         this.lines = summary.curves().answer().lines().keySet().stream()
                 .limit(
-                        summary.variables().axis().isPresent()
+                        summary.variables().axis().isPresent() || isOfSeeds(summary)
                                 ? Math.max(1, LINES_AT_MOST / clients.size())
                                 : LANES_AT_MOST)
                 .toList();
@@ -58,6 +61,11 @@ public final class SweepOverview {
                 : Optional.of(new FigureGrid(title, overview.omitted(), rows));
     }
 
+    /** Whether nothing varies but the seed, which then takes the place of the setting. */
+    static boolean isOfSeeds(Summary summary) {
+        return summary.variables().factors().isEmpty() && summary.seeds() > 1;
+    }
+
     private Stream<String> allClients() {
         return summary.tallies().stream().flatMap(one -> one.clients().stream()).distinct();
     }
@@ -65,6 +73,10 @@ public final class SweepOverview {
     private String omitted() {
         boolean whole = lines.size() == summary.curves().answer().lines().size()
                 && clients.size() == allClients().count();
+        if (isOfSeeds(summary) && summary.seeds() > Estimate.RUNS_AT_MOST) {
+            return "Only the first " + Digits.grouped(Estimate.RUNS_AT_MOST)
+                    + " runs and the largest value are drawn.";
+        }
         return whole
                 ? unequalWindows()
                 : "Only the first settings and clients are drawn; the table has the others.";
@@ -89,25 +101,48 @@ public final class SweepOverview {
         List<Figure> consistency = new ArrayList<>();
         if (!sources("stale-share", "reads").isEmpty()) {
             consistency.add(figure("stale reads", sources("stale-share", "reads")));
-            consistency.add(figure("oldest read", sources("staleness.max", "reads")));
         }
-        Curve lost = summary.curves().ofTable("lost-writes", "");
-        if (lost.means().getMax() > 0) {
-            consistency.add(figure("lost writes", List.of(new Source("", "", lost))));
+        List<Source> oldest = sources("staleness.max", "reads");
+        if (oldest.stream().anyMatch(SweepOverview::isAboveZero)) {
+            consistency.add(figure("oldest read", oldest));
+        }
+        if (isAboveZero(whole("lost-writes"))) {
+            consistency.add(figure("lost writes", List.of(whole("lost-writes"))));
         }
         if (!consistency.isEmpty()) {
             rows.add(consistency);
         }
-        Curve outage = summary.curves().ofTable("unavailable-for", "");
-        if (outage.means().getMax() > 0) {
-            rows.add(List.of(
-                    figure(
-                            "availability",
-                            List.of(new Source(
-                                    "", "", summary.curves().ofTable("availability", "")))),
-                    figure("longest outage", List.of(new Source("", "", outage)))));
+        if (isAboveZero(whole("unavailable-for"))) {
+            Figure outage = figure("longest outage", List.of(whole("unavailable-for")));
+            rows.add(
+                    summary.showsAvailability()
+                            ? List.of(
+                                    figure("availability", List.of(whole("availability"))), outage)
+                            : List.of(outage));
         }
         return rows;
+    }
+
+    private Source whole(String measure) {
+        return new Source(measure, "", "", summary.curves().ofTable(measure, ""));
+    }
+
+    private static boolean isAboveZero(Source source) {
+        return source.curve.means().getMax() > 0;
+    }
+
+    /** The estimates with the skipped requests, if any setting has a wide range. */
+    private Optional<Source> upperEnd(Source source) {
+        return TableNumbers.withSkipped(source.measure)
+                .filter(due -> IntStream.range(0, summary.tallies().size())
+                        .anyMatch(i -> summary.curves()
+                                .range(source.measure, source.clients, i)
+                                .isPresent()))
+                .map(due -> new Source(
+                        due,
+                        source.clients,
+                        source.kind,
+                        summary.curves().ofTable(due, source.clients)));
     }
 
     private List<Source> latencies(String percentile) {
@@ -119,7 +154,8 @@ public final class SweepOverview {
 
     private List<Source> sources(String measure, String kind) {
         return clients.stream()
-                .map(name -> new Source(name, kind, summary.curves().ofTable(measure, name)))
+                .map(name ->
+                        new Source(measure, name, kind, summary.curves().ofTable(measure, name)))
                 .filter(one -> one.curve.estimates().stream()
                         .anyMatch(estimate -> estimate.measured() > 0))
                 .toList();
@@ -129,18 +165,28 @@ public final class SweepOverview {
         Quantity quantity = sources.isEmpty()
                 ? Quantity.of("staleness.max")
                 : sources.get(0).curve.quantity();
-        Axis.Numbers results = SweepAxes.linear(
-                quantity,
-                sources.stream()
-                        .flatMap(source ->
-                                lines.stream().flatMap(line -> estimates(source, line).stream()))
-                        .toList());
+        List<Estimate> drawn = sources.stream()
+                .flatMap(source -> Stream.concat(Stream.of(source), upperEnd(source).stream()))
+                .flatMap(source -> lines.stream().flatMap(line -> estimates(source, line).stream()))
+                .toList();
+        Axis.Numbers results = isOfSeeds(summary)
+                ? SweepAxes.ofRuns(quantity, drawn)
+                : SweepAxes.linear(quantity, drawn);
         Figure.Heading heading = new Figure.Heading(
                 title + (results.unit().isEmpty() ? "" : " (" + results.unit() + ")"),
                 "",
                 title,
                 "");
         SweepMarks marks = new SweepMarks(false);
+        if (isOfSeeds(summary)) {
+            sources.forEach(source -> lines.forEach(line -> addRuns(source, line, results, marks)));
+            return new Figure(
+                    heading,
+                    SweepAxes.ofSeeds(
+                            summary.design().seed(0), summary.design().seed(summary.seeds() - 1)),
+                    results,
+                    marks.all());
+        }
         Optional<Factor> axis = summary.variables().axis();
         for (int i = 0; i < sources.size(); i++) {
             Source source = sources.get(i);
@@ -156,36 +202,62 @@ public final class SweepOverview {
                 : new Figure(heading, results, new Axis.Lanes("", lines), marks.all());
     }
 
-    /** Among several lines, reads and writes share a colour, and the line of writes has gaps. */
     private void addLine(
             Source source, String line, Factor axis, Axis.Numbers results, SweepMarks marks) {
-        boolean writes = source.kind.equals("writes");
-        String owner = joined(line, source.clients);
-        String name = owner.isEmpty() ? source.kind : owner;
+        Role role = addKeys(source, line, marks);
         CurveChart.line(
-                owner.isEmpty() ? name : "",
-                colour(name),
-                writes,
-                estimates(source, line),
-                axis,
-                results,
-                marks);
-        if (!owner.isEmpty()) {
-            marks.add(new Series.Points(owner, colour(name), Shape.CIRCLE, List.of()));
-            marks.add(new Series.Line(source.kind, Role.PLAIN, false, writes, List.of()));
+                "", role, false, shape(source), estimates(source, line), axis, results, marks);
+        upperEnd(source)
+                .ifPresent(due -> marks.upperEnd(
+                        role,
+                        estimates(due, line).stream()
+                                .filter(one -> Double.isFinite(one.mean()))
+                                .map(one -> new Vertex(
+                                        axis.number(one.cell()), SweepAxes.place(one, results)))
+                                .toList()));
+    }
+
+    private void addRuns(Source source, String line, Axis.Numbers results, SweepMarks marks) {
+        Role role = addKeys(source, line, marks);
+        Estimate all = estimates(source, line).get(0);
+        marks.runs(all, role, shape(source), results);
+        upperEnd(source)
+                .ifPresent(due -> marks.upperEnds(all, estimates(due, line).get(0), role, results));
+    }
+
+    /** Adds a series to the legend, and returns its colour. Among several lines, reads and writes share one, and differ in shape. */
+    private Role addKeys(Source source, String line, SweepMarks marks) {
+        String owner = joined(line, source.clients);
+        if (owner.isEmpty()) {
+            marks.add(
+                    new Series.Points(source.kind, colour(source.kind), shape(source), List.of()));
+            return colour(source.kind);
         }
+        marks.add(new Series.Line(owner, colour(owner), false, false, List.of()));
+        marks.add(new Series.Points(source.kind, Role.PLAIN, shape(source), List.of()));
+        return colour(owner);
+    }
+
+    private static Shape shape(Source source) {
+        return source.kind.equals("writes") ? Shape.SQUARE : Shape.CIRCLE;
     }
 
     private void addDots(Source source, double offset, Axis.Numbers results, SweepMarks marks) {
         String name = (source.clients + " " + source.kind).strip();
         marks.add(new Series.Points(name, colour(name), Shape.CIRCLE, List.of()));
+        Optional<Source> upper = upperEnd(source);
         for (int lane = 0; lane < lines.size(); lane++) {
-            CurveChart.interval(
-                    estimates(source, lines.get(lane)).get(0),
-                    colour(name),
-                    lane + offset,
-                    results,
-                    marks);
+            Estimate sent = estimates(source, lines.get(lane)).get(0);
+            CurveChart.interval(sent, colour(name), lane + offset, results, marks);
+            if (upper.isPresent()) {
+                Estimate due = estimates(upper.get(), lines.get(lane)).get(0);
+                if (sent.rangeTo(due).isPresent()) {
+                    marks.range(
+                            colour(name),
+                            new Vertex(SweepAxes.place(sent, results), lane + offset),
+                            new Vertex(SweepAxes.place(due, results), lane + offset));
+                }
+            }
         }
     }
 

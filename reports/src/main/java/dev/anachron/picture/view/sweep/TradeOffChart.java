@@ -4,6 +4,7 @@ import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
@@ -51,6 +52,7 @@ final class TradeOffChart {
                 marks.point(
                         marked,
                         role,
+                        Shape.CIRCLE,
                         at,
                         noted
                                         && (axis.isEmpty()

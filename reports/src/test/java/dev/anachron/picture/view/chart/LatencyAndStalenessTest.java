@@ -34,6 +34,7 @@ import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.Trace;
+import dev.anachron.trace.WarmUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,7 @@ class LatencyAndStalenessTest {
         }
         LoadCounts load = new LoadCounts(
                 Measuring.WHOLE_RUN,
+                WarmUp.NONE,
                 new Interval(0, run.simulatedNanos()),
                 Map.of(
                         client.id(),

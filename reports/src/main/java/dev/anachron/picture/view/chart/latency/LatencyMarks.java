@@ -117,9 +117,8 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
     /** {@code 25 lost writes}, counted over the whole run as in the table; empty for none. */
     public String losses(List<String> names) {
         List<Operation> lost = lost(names);
-        long unmarked = lost.stream()
-                .filter(one -> !judged.dossier().load().measures(one.client(), one.invokedNanos()))
-                .count();
+        long unmarked =
+                lost.stream().filter(one -> !judged.dossier().counts(one)).count();
         return lost.isEmpty()
                 ? ""
                 : Counts.grouped(lost.size(), "lost write")

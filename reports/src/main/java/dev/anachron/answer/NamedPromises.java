@@ -1,0 +1,87 @@
+package dev.anachron.answer;
+
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.check.txn.Isolation;
+import dev.anachron.report.BrokenPromises;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The promises that the rows of a table name, in runs and sweeps alike. Readers compare rows, so a promise that one row names must
+ * not seem to have fared otherwise in another.
+ *
+ * @param asked the promises of expectations
+ * @param rows the main one first
+ */
+record NamedPromises(String subject, List<String> asked, List<Row> rows) {
+    /** The promises that most readers know, the strongest first. */
+    static final List<String> USUAL = List.of(
+            "mutual-exclusion",
+            "linearizable",
+            "sequential",
+            "causal",
+            "read-your-writes",
+            "monotonic-reads",
+            "strict-serializable",
+            "serializable",
+            "snapshot-isolation",
+            "read-committed",
+            "agreement",
+            "convergence",
+            "durability");
+
+    /**
+     * The verdicts of a variant or setting.
+     *
+     * @param mainlyBroken those that it would name if it were the only row
+     * @param kept those that were tested and held
+     */
+    record Row(List<String> mainlyBroken, Collection<String> broken, Collection<String> kept) {}
+
+    List<String> broken(Row row) {
+        return Stream.concat(
+                        row.mainlyBroken.stream(), brokenAnywhere().filter(row.broken::contains))
+                .distinct()
+                .toList();
+    }
+
+    /** The most telling one, linearizability, and those that other rows name as kept, unless one of these implies them. */
+    List<String> kept(Row row) {
+        List<String> names = new ArrayList<>(mostTelling(row).stream().toList());
+        Stream.concat(
+                        Stream.of(BrokenPromises.LINEARIZABLE),
+                        rows.stream().flatMap(other -> mostTelling(other).stream()))
+                .filter(row.kept::contains)
+                .forEach(name -> {
+                    if (names.stream().noneMatch(named -> implies(named, name))) {
+                        names.add(name);
+                    }
+                });
+        return names;
+    }
+
+    /** The promise of the question, or else one that another row broke, or else the strongest. */
+    private Optional<String> mostTelling(Row row) {
+        return telling().filter(row.kept::contains).findFirst();
+    }
+
+    Stream<String> telling() {
+        return Stream.of(Stream.of(subject), brokenAnywhere(), USUAL.stream(), asked.stream())
+                .flatMap(names -> names);
+    }
+
+    private Stream<String> brokenAnywhere() {
+        return rows.stream().flatMap(one -> one.mainlyBroken.stream());
+    }
+
+    private static boolean implies(String stronger, String weaker) {
+        return stronger.equals(weaker)
+                || Stream.of(Lattice.MAP, Isolation.MAP)
+                        .anyMatch(map ->
+                                map.has(stronger) && map.implied(stronger).contains(weaker));
+    }
+}

@@ -1,0 +1,134 @@
+package dev.anachron.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.check.Dossier;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.cli.Ran;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plain scenarios whose tables could flatter a store, or blame it for the start of the run. */
+@Tag("long")
+class TableCasesTest {
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/tables");
+
+    @TempDir
+    private Path out;
+
+    /** The upper ends of ranges agree with the same scenario under {@code arrivals: open}. */
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        sweep | median                 | 50ms 4–204 ms .* 100ms 4–404 ms .* skipped 42 to 78 % .* Ranges reach | Few requests
+        run   | failover               | c writes \\d+ of \\d+ 4.66 ms 5–[45]\\d\\d ms               | understates
+        run   | lossy                  | c writes \\d+ of \\d+ 5–\\d\\d ms                           | keep its rate
+        run   | near-reads             | c reads \\d+ of \\d+ 2.02 ms 2.02 ms                        | Ranges
+        run   | one-node-down          | skipped \\d+ to \\d+ % of requests; 'arrivals: open'        | far below
+        run   | saturated              | skipped 8\\d % of requests                                  | Ranges
+        run   | share-doubled          | 49 of 49 .* 36.7 % .* c2 reads 0 of 1 .* 18 of 49 reads     | Measured from
+        run   | healthy-zookeeper      | Availability 100 %                                          | outage
+        run   | false-read-only        | Availability 100 %                                          | but no write
+        run   | never-answered         | Availability 0 %                                            | Kept
+        run   | early-fault            | Availability 7[\\d.]+ %, longest outage [67]\\d\\d ms       | Measured from
+        run   | crowd                  | Availability 9[5-9][\\d.]* %                                | overloaded
+        run   | early-client           | loader requests not measured                                | merged
+        sweep | backlog                | All settings: availability 100 %                            | longest outage
+        sweep | start-counts           | Measured after the first election                           | The start counts
+        sweep | short-pauses           | availability 100 %                                          | leader changes
+        run   | leader-changes         | leader changes 1.* 2 of 2 expectations met                  | not met
+        run   | elected-again          | leader changes 0.* 2 of 2 expectations met                  | not met
+        sweep | oldest                 | % 1.6 s .* are maxima                                       | of any run
+        sweep | oldest-is-a-mean       | strong [^a-z]* ms > \\d+ ms [\\d.]+ % 2.8 s                 | of any run
+        sweep | two-groups             | in 100 % .* out \\d+[\\d.]* %                               | merged
+        sweep | omitted                | Broke durability, linearizable, read-your-writes in 4 of 4  | can be linearizable
+        run   | two-primaries          | Broke durability, linearizable                              | can be linearizable
+        run   | counted-twice          | Broke [a-z, -]*linearizable                                 | can be linearizable
+        run   | backwards              | monotonic-reads \\(23 times\\)                              | can be linearizable
+        run   | cure-looks-worse       | wall 15 .* durability.* hybrid 3 durability                 | can be linearizable
+        run   | stale-yet-linearizable | 33.3 % .* Stale reads can be linearizable                   | Broke
+        run   | overlap                | Stale by .* Stale reads can be linearizable                 | vailability
+        run   | rare                   | run: linearizable.* Stale reads can be linearizable         | Broke linearizable
+        run   | half-available         | Longest outage 192 ms                                       | vailability
+        run   | late-retry             | lost writes 1\\.                                            | writes were lost
+        run   | latency-by-type        | All variants: availability 100 %                            | longest outage
+        run   | lab-write-quorum       | All variants: availability 100 %                            | longest outage
+        """)
+    void theTableSaysWhatHappened(String command, String name, String said, String unsaid) {
+        assertThat(said(command, name)).containsPattern(said).doesNotContain(unsaid);
+    }
+
+    @ParameterizedTest(name = "{0}: {2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        decades | curve    | ms, log scale                     | seed<
+        median  | overview | with skipped requests (estimate)  | oldest read
+        oldest  | overview | >seed<                            | intervals
+        """)
+    void aChartOfASweepShows(String name, String chart, String shown, String omitted) {
+        said("sweep", name);
+        assertThat(out.resolve("charts/" + chart + ".svg"))
+                .content()
+                .contains(shown)
+                .doesNotContain(omitted);
+    }
+
+    @Test
+    void whatIsMeasuredDoesNotChangeTheRun() throws Exception {
+        assertThat(List.of("measure.from=0s", "measure.from=2s", "measure.until=500ms"))
+                .allSatisfy(set -> assertThat(run("backlog", set).trace().hash())
+                        .isEqualTo(run("backlog").trace().hash()));
+    }
+
+    @Test
+    void aStaleReadCountsWhileAnotherShardStillElects() throws Exception {
+        Run run = run("early-shard");
+        Dossier dossier = new Dossier(run.history(), run.trace());
+        List<ReadStaleness> stale =
+                Staleness.of(dossier).stream().filter(ReadStaleness::stale).toList();
+        assertThat(stale.get(0).read().invokedNanos())
+                .isLessThan(dossier.load().measuring().window().fromNanos());
+        assertThat(Staleness.measured(dossier, "")).containsAll(stale);
+    }
+
+    @Test
+    void aResultOfAnotherVersionIsComparedIfItRunsAlike() throws IOException {
+        said("run", "latency-by-type");
+        Path result = out.resolve("result.json");
+        String stored = Files.readString(result);
+        Files.writeString(
+                result, stored.replaceFirst("\"anachron\" : \"[^\"]*", "\"anachron\" : \"0.0.1"));
+        assertThat(result).content().isNotEqualTo(stored);
+        assertThat(Ran.of("compare", out.toString()).out()).contains("203 ms");
+    }
+
+    private static Run run(String name, String... sets) throws Exception {
+        var scenario = ScenarioLoader.load(
+                        new Source(name, Files.readString(CASES.resolve(name + ".yaml"))),
+                        new Overrides(List.of(sets), null, List.of()))
+                .scenario();
+        return Simulation.run(scenario.variants().get(0).setup(), scenario.seed());
+    }
+
+    private String said(String command, String name) {
+        List<String> words = new ArrayList<>(List.of(
+                command, CASES.resolve(name + ".yaml").toString(), "--out", out.toString()));
+        words.addAll(command.equals("run") ? List.of("--no-report") : List.of());
+        return Ran.of(words.toArray(String[]::new))
+                .out()
+                .replace(out.toString(), "")
+                .replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,40 @@
+package dev.anachron.check.requests;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.requests.Quantiles.Sample;
+
+/**
+ * A percentile of the requests that were sent, and its estimate with those that waiting clients skipped. A run cannot tell whether
+ * a long wait would have hit all of these or only one, so tables show both if they are far apart.
+ */
+public record LatencyRange(Sample sent, Sample due) {
+    private static final int FAR_LONGER = 2;
+
+    public boolean isWide() {
+        return due.nanos() > FAR_LONGER * sent.nanos();
+    }
+
+    /** {@code 8.2 ms} or {@code > 300 ms} if it is narrow; otherwise {@code 4–404 ms}, or with a lower bound {@code 2 ms–1+ s}. */
+    public String text() {
+        if (!isWide()) {
+            return sent.shortText();
+        }
+        return number(sent)
+                + (unit(sent).equals(unit(due)) ? "" : unit(sent))
+                + "–" + number(due) + (sent.over() || due.over() ? "+" : "") + unit(due);
+    }
+
+    private static String number(Sample sample) {
+        if (sample.nanos() >= SimTime.SECOND) {
+            return Digits.plain(sample.nanos() / (double) SimTime.SECOND, 1);
+        }
+        return sample.millis() < 1
+                ? Digits.brief(sample.millis())
+                : Digits.plain(sample.millis(), 0);
+    }
+
+    private static String unit(Sample sample) {
+        return sample.nanos() < SimTime.SECOND ? " ms" : " s";
+    }
+}
