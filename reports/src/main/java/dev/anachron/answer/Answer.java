@@ -46,11 +46,20 @@ public record Answer(String word, List<Part> parts, String more) {
      * runs.
      */
     public static Answer of(Report report) {
+        return of(report, true);
+    }
+
+    /** The answer for a first screen or a slide. If nothing broke, it has the main facts of the table. */
+    public static Answer withoutTable(Report report) {
+        return of(report, false);
+    }
+
+    private static Answer of(Report report, boolean afterTable) {
         if (report.variants().isEmpty()) {
             return new Answer("", List.of(new Part("Nothing ran.", "")), "");
         }
         List<Part> spoken = AuthorTemplates.of(report);
-        Answer reply = spoken.isEmpty() ? derived(report) : apart(spoken);
+        Answer reply = spoken.isEmpty() ? derived(report, afterTable) : apart(spoken);
         return new Answer(
                 reply.word,
                 reply.parts,
@@ -69,14 +78,16 @@ public record Answer(String word, List<Part> parts, String more) {
         return new Answer(first.substring(0, end), rest, "");
     }
 
-    private static Answer derived(Report report) {
+    private static Answer derived(Report report, boolean afterTable) {
         VariantHeadline written = VariantHeadline.of(report.variants().get(0), report.summary());
         String word = word(report, written);
         Told told = report.scenario().told();
         boolean withheld = !told.answer().isEmpty() && told.unanswered().contains("");
         return new Answer(
                 word,
-                new GeneratedAnswer(report).parts(word),
+                afterTable || !TableFacts.nothingBroke(report)
+                        ? new GeneratedAnswer(report).parts(word)
+                        : new GeneratedAnswer(report).goodNews(),
                 withheld
                         ? "The author's answer is left out: it was written for another set-up or seed."
                         : "");

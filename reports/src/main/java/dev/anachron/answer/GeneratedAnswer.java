@@ -25,6 +25,7 @@ import dev.anachron.scenario.Told;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The answer without an author: the main variant's result, then its cause. */
@@ -46,19 +47,10 @@ final class GeneratedAnswer {
 
     /** The sentences after an opening such as "Yes."; none if nothing was asked and nothing broke, since the table is then the answer. */
     List<Part> parts(String opening) {
-        Told told = report.scenario().told();
-        if (told.about().isEmpty()
-                && told.answer().isEmpty()
-                && !shown.wrong()
-                && shown.violations().isEmpty()) {
+        if (isUnasked() && !shown.wrong() && shown.violations().isEmpty()) {
             return List.of();
         }
-        // An author's name for a variant, such as 'read-committed', may no longer describe it.
-        String changed =
-                report.sets().isEmpty() || told.changed().isEmpty() ? "" : " with your change";
-        String where =
-                report.variants().size() > 1 ? "in ‘" + shown.name() + "’" + changed + ", " : "";
-        String result = Texts.sentence(where + ResultSentences.clause(main, shown.subject()));
+        String result = result();
         String rest = Stream.concat(
                         Stream.concat(
                                         ResultSentences.otherHarm(main, shown)
@@ -72,14 +64,55 @@ final class GeneratedAnswer {
                 .map(clause -> (shown.wrong() ? " Also, " : " But ") + clause + ".")
                 .filter(text -> fits(opening + " " + result + text))
                 .orElse("");
-        String cause = causes().filter(one -> !NOTATION.matcher(one).find())
-                .map(one -> " " + ControlCharacters.escaped(one))
-                .filter(one -> fits(opening + " " + result + one + rest))
-                .findFirst()
-                .orElse("");
+        String cause = cause(opening + " " + result + rest);
         return Stream.of(new Part(result, shown.wrong() ? "wrong" : ""), new Part(cause + rest, ""))
                 .filter(part -> !part.text().isEmpty())
                 .toList();
+    }
+
+    /** The answer of a report in which nothing broke, for a reader who does not see the table. */
+    List<Part> goodNews() {
+        String subject = isUnasked() ? Subjects.OUTCOME : shown.subject();
+        String result = isUnasked() ? "No violation was found." : result();
+        TableFacts facts = new TableFacts(report);
+        boolean alone = report.variants().size() == 1;
+        String rest = Stream.of(
+                        facts.promises(),
+                        facts.staleReads()
+                                .filter(text -> !(alone && subject.equals("stale-reads"))),
+                        facts.lostWrites()
+                                .filter(text -> !(alone && subject.equals("lost-writes"))),
+                        facts.outages().skip(alone && subject.equals(Subjects.OUTAGE) ? 1 : 0),
+                        facts.idleFaults())
+                .flatMap(sentences -> sentences)
+                .map(sentence -> " " + sentence)
+                .collect(Collectors.joining());
+        return List.of(new Part(result + (isUnasked() ? "" : cause(result)) + rest, ""));
+    }
+
+    private boolean isUnasked() {
+        Told told = report.scenario().told();
+        return told.about().isEmpty() && told.answer().isEmpty();
+    }
+
+    private String result() {
+        // An author's name for a variant, such as 'read-committed', may no longer describe it.
+        String changed =
+                report.sets().isEmpty() || report.scenario().told().changed().isEmpty()
+                        ? ""
+                        : " with your change";
+        String where =
+                report.variants().size() > 1 ? "in ‘" + shown.name() + "’" + changed + ", " : "";
+        return Texts.sentence(where + ResultSentences.clause(main, shown.subject()));
+    }
+
+    /** The fullest wording of the cause that fits beside the other sentences. */
+    private String cause(String others) {
+        return causes().filter(one -> !NOTATION.matcher(one).find())
+                .map(one -> " " + ControlCharacters.escaped(one))
+                .filter(one -> fits(others + one))
+                .findFirst()
+                .orElse("");
     }
 
     /** A read that went backwards, or missed its client's own write, is more than stale. */
@@ -112,22 +145,26 @@ final class GeneratedAnswer {
                 .map(names -> Enumerations.all(names) + ".");
         String opening =
                 decisive.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
+        // One rerun has other timing, so it cannot tell a fault's stale reads from ordinary lag.
+        boolean stale = story.has(Conclusion.Stale.class);
         if (fault.isPresent() && !narrator.causesNameFault(story, reruns::mayBlame)) {
             // A rule, such as the period of gossip, would seem to explain an age that the fault
             // caused.
-            wordings = wordings.stream()
-                    .skip(story.has(Conclusion.Stale.class) ? Math.max(0, wordings.size() - 1) : 0)
-                    .toList();
-            wordings = Stream.concat(
-                            wordings.stream().map(one -> one + " " + opening + fault.get()),
-                            wordings.stream())
-                    .toList();
+            wordings = stale
+                    ? wordings.stream().skip(Math.max(0, wordings.size() - 1)).toList()
+                    : Stream.concat(
+                                    wordings.stream().map(one -> one + " " + opening + fault.get()),
+                                    wordings.stream())
+                            .toList();
         }
         String scope = scope(finding, reruns);
         return Stream.of(
                         new AnswerReasons(main, story, narrator).sentence().stream(),
                         wordings.stream(),
-                        fault.map(names -> scope.isEmpty() ? opening + names : names).stream())
+                        fault
+                                .filter(names -> !stale)
+                                .map(names -> scope.isEmpty() ? opening + names : names)
+                                .stream())
                 .flatMap(some -> some)
                 .map(one -> scope + one);
     }

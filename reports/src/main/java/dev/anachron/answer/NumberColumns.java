@@ -67,10 +67,15 @@ record NumberColumns(Report report, boolean complete) {
                 && Math.abs(value) > 0;
     }
 
+    /** Whether availability and outages mean something for the clients of this run. */
+    static boolean isServed(Judged judged) {
+        return !Double.isNaN(Findings.number(judged, "availability"))
+                && !LongestOutage.queuesForLocks(judged);
+    }
+
     private boolean applies(String measure, Judged judged) {
         double value = Findings.number(judged, measure);
-        boolean served = !Double.isNaN(Findings.number(judged, "availability"))
-                && !LongestOutage.queuesForLocks(judged);
+        boolean served = isServed(judged);
         return switch (measure) {
             case "availability" -> served && LoadNotices.showsAvailability(judged);
             case Subjects.OUTAGE -> served && value > 0;

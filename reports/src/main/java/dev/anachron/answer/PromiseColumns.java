@@ -20,12 +20,7 @@ import java.util.stream.Stream;
 /** The promises that each variant broke, kept, or left undecided. */
 record PromiseColumns(Report report) {
     void addTo(OutcomeTable table) {
-        NamedPromises named = new NamedPromises(
-                report.summary().subject(),
-                report.variants().stream().flatMap(this::asked).distinct().toList(),
-                Stream.concat(Stream.of(report.main()), report.variants().stream())
-                        .map(this::row)
-                        .toList());
+        NamedPromises named = named();
         add(table, "broke", one -> brokenCell(one, named.broken(row(one))));
         add(table, "kept in this run", one -> Cell.of(String.join(", ", named.kept(row(one)))));
         add(table, "undecided", one -> Cell.of(undecided(one)));
@@ -36,6 +31,21 @@ record PromiseColumns(Report report) {
                         .filter(name ->
                                 Findings.is(one, name, Status.VALID) && !Harm.isKept(one, name))
                         .collect(Collectors.joining(", "))));
+    }
+
+    /** The promises that the table names as kept, for each variant. */
+    List<List<String>> kept() {
+        NamedPromises named = named();
+        return report.variants().stream().map(one -> named.kept(row(one))).toList();
+    }
+
+    private NamedPromises named() {
+        return new NamedPromises(
+                report.summary().subject(),
+                report.variants().stream().flatMap(this::asked).distinct().toList(),
+                Stream.concat(Stream.of(report.main()), report.variants().stream())
+                        .map(this::row)
+                        .toList());
     }
 
     private void add(OutcomeTable table, String heading, Function<Judged, Cell> cell) {
@@ -71,7 +81,7 @@ record PromiseColumns(Report report) {
         return times > 1 ? " (" + Digits.grouped(times) + " times)" : "";
     }
 
-    private String undecided(Judged judged) {
+    String undecided(Judged judged) {
         List<String> all = Findings.names(judged.findings(), Status.UNKNOWN);
         return Stream.of(asked(judged), NamedPromises.USUAL.stream(), all.stream())
                 .flatMap(names -> names)

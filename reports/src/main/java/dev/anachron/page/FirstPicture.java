@@ -35,7 +35,7 @@ public final class FirstPicture {
         String title = page.question().isEmpty() ? page.imprint().scenario() : page.question();
         return new Slide(
                 title,
-                page.tableAnswers() ? "" : page.answer(),
+                page.bareAnswer(),
                 shown.glance().drawing(),
                 "Anachron · " + page.imprint().source() + variant);
     }

@@ -174,10 +174,7 @@ public final class Glossary {
 
     /** Copies a tag, and its whole content if this is skipped; returns the index after it. */
     private int tag(int at) {
-        int end = html.indexOf('>', at) + 1;
-        if (end == 0) {
-            end = html.length();
-        }
+        int end = endOfTag(at);
         String tag = html.substring(at + 1, Math.min(end, at + 12));
         for (String name : SKIPPED) {
             if (tag.startsWith(name)
@@ -193,12 +190,26 @@ public final class Glossary {
         return end;
     }
 
+    /** The value of an attribute may contain a {@code >}. */
+    private int endOfTag(int at) {
+        boolean quoted = false;
+        for (int i = at; i < html.length(); i++) {
+            if (html.charAt(i) == '"') {
+                quoted = !quoted;
+            } else if (html.charAt(i) == '>' && !quoted) {
+                return i + 1;
+            }
+        }
+        return html.length();
+    }
+
     private void words(String words) {
         if (words.isBlank()) {
             text.append(words);
             return;
         }
-        String small = words.toLowerCase(Locale.ROOT);
+        // The lower case of this one letter is longer, which would shift all places.
+        String small = words.replace('İ', 'i').toLowerCase(Locale.ROOT);
         int from = words.length();
         int to = from;
         Term first = null;

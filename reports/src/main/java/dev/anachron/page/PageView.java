@@ -121,14 +121,14 @@ public record PageView(
                 .toList();
     }
 
-    /** Whether the table takes the place of the answer, since nothing was asked and nothing broke. */
+    /** Whether the page has no answer, as an earlier version stored it if nothing was asked and nothing broke. */
     public boolean tableAnswers() {
         return reply.parts().isEmpty() && !table.parts().isEmpty();
     }
 
-    /** Whether the first screen has a picture. That of a healthy run would show an arbitrary request. */
-    public boolean opensWithPicture() {
-        return !(tableAnswers() && overview.first() && shown().faults().isEmpty());
+    /** The answer without its caveats, which are advice for the author of the scenario. */
+    public String bareAnswer() {
+        return reply.equals(Reply.NONE) ? answer : reply.withoutCaveats();
     }
 
     /** The subject that knobs must ask for, lest each run choose its own; empty if expectations fix it, or if there is none. */
@@ -238,7 +238,7 @@ public record PageView(
     private static PageView of(Report report, Function<Film, String> films, boolean saved) {
         String promise = report.summary().promise();
         Subject subject = Subject.named(Subjects.compared(report));
-        Reply reply = Reply.of(Answer.of(report));
+        Reply reply = Reply.of(Answer.withoutTable(report));
         long events = eventsOfEach(report.variants().size());
         // Each section takes long, and none depends on another: all processors work on them.
         // TeaVM, which compiles this for browsers, lacks IntStream.parallel().

@@ -18,8 +18,12 @@ public record Reply(String word, List<Answer.Part> parts, String more) {
         return new Answer("", parts, "").text();
     }
 
+    String withoutCaveats() {
+        return new Answer(word, parts, "").text();
+    }
+
     /** The whole answer. */
     public String text() {
-        return (new Answer(word, parts, "").text() + " " + more).strip();
+        return (withoutCaveats() + " " + more).strip();
     }
 }

@@ -330,8 +330,8 @@ public record Judged(
         return !run.trace().events().isEmpty() && !claims(finding).isEmpty();
     }
 
-    /** Whether the variant expects the promise to hold. */
-    boolean isUnmet(Finding finding) {
+    /** Whether the finding refutes an expectation of the variant. */
+    public boolean isUnmet(Finding finding) {
         return expectations.stream()
                 .anyMatch(one ->
                         one.refuted() && one.expectation().subject().equals(finding.checker()));

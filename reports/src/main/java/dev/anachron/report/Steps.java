@@ -11,6 +11,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.trace.TraceEvent.Delivered;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -214,12 +215,26 @@ public final class Steps {
             case FAIL ->
                 (operation.latencyNanos() < timeoutNanos ? "Refused" : "Timed out") + " after "
                         + SimTime.length(operation.latencyNanos()) + ".";
-            case INFO ->
-                operation.returnedNanos() == SimTime.NEVER
-                        ? "No answer until the run ended."
-                        : "No answer for " + SimTime.length(operation.latencyNanos())
-                                + ", then it gave up.";
+            case INFO -> unknown(operation, timeoutNanos, run);
         };
+    }
+
+    private static String unknown(Operation operation, long timeoutNanos, Dossier run) {
+        if (operation.returnedNanos() == SimTime.NEVER) {
+            return "No answer until the run ended.";
+        }
+        String length = SimTime.length(operation.latencyNanos());
+        boolean refused = operation.latencyNanos() < timeoutNanos
+                && run.trace()
+                        .of(Delivered.class)
+                        .anyMatch(got -> got.atNanos() == operation.returnedNanos()
+                                && got.to().equals(operation.client()));
+        if (!refused) {
+            return "No answer for " + length + ", then it gave up.";
+        }
+        return operation.isRead()
+                ? "Refused after " + length + "."
+                : "An error after " + length + "; it may have taken effect.";
     }
 
     private static String answer(Operation operation, long deadlineNanos) {

@@ -4,10 +4,13 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
+import dev.anachron.engine.Run;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
@@ -18,6 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +29,7 @@ import java.util.stream.Stream;
 /** Finds the reason why a run could not test its question. */
 final class UntestedQuestion {
     private static final String ELECTION_TIMEOUT = "election-timeout";
+    private static final String READ_QUORUM = "read-quorum";
 
     /** The promises and measures that need a read at a lagging replica. */
     private static final Pattern OF_OLD_READS = Pattern.compile(
@@ -158,11 +163,13 @@ final class UntestedQuestion {
                 .or(() -> unreadReplicas(!missed));
     }
 
-    /** The parties of the faults that can leave a running replica behind. */
+    /** The nodes that faults can leave behind. The sender of a delayed message is not among them. */
     private Set<NodeId> laggards() {
         return judged.run().faults().stream()
                 .filter(fault -> LAGGING.contains(fault.type()))
-                .flatMap(fault -> fault.parties().stream())
+                .flatMap(fault -> fault.links().isEmpty()
+                        ? fault.parties().stream()
+                        : fault.links().stream().map(Run.Gripped::to))
                 .collect(Collectors.toSet());
     }
 
@@ -174,6 +181,7 @@ final class UntestedQuestion {
                 .collect(Collectors.toSet());
         if (serving.isEmpty()
                 || allReadsAreStrong()
+                || quorumsOverlap()
                 || !setup.cluster().shards().routers().isEmpty()) {
             return Optional.empty();
         }
@@ -190,10 +198,7 @@ final class UntestedQuestion {
                         .map(Setup.ClientPlan::settings)
                         .anyMatch(client -> client.sees().contains(node)))
                 .toList();
-        boolean roams = setup.clients().stream()
-                .anyMatch(one -> one.settings().policy().equals(ReadPolicies.ROAMING));
-        String rest = " served no client's read"
-                + (roams ? "." : "; 'routing: roaming' lets clients ask every node.");
+        String rest = " served no client's read" + adviceToRoam("every node", unread);
         return unread.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Caveat(
@@ -213,9 +218,14 @@ final class UntestedQuestion {
                         .anyMatch(step -> step.asks() != null && !serving.contains(step.asks()))) {
             return Optional.empty();
         }
+        List<NodeId> others = setup.cluster().nodes().stream()
+                .filter(node -> !serving.contains(node))
+                .toList();
         if (service.leaderless()) {
-            return Optional.of(
-                    "All reads and writes went to one node; 'routing: roaming' lets clients ask the others.");
+            return quorumsOverlap()
+                    ? Optional.empty()
+                    : Optional.of("All reads and writes went to one node"
+                            + adviceToRoam("the others", others));
         }
         // A change of the leader puts even strong reads to the test.
         if (!leaderships().stream()
@@ -232,8 +242,54 @@ final class UntestedQuestion {
                 ? Optional.of(
                                 "All reads were strong, so only the leader answered; a weaker 'consistency' lets replicas answer.")
                         .filter(text -> service.reads().stream().anyMatch(service::readsAnywhere))
-                : Optional.of(
-                        "All reads went to the leader, so no replica was tested; 'routing: roaming' lets clients ask the others.");
+                : Optional.of("All reads went to the leader, so no replica was tested"
+                        + adviceToRoam("the others", others));
+    }
+
+    /** The end of a sentence, with the advice only if a reader could then ask one of these nodes. */
+    private String adviceToRoam(String whom, List<NodeId> unread) {
+        Set<NodeId> readers = judged.run()
+                .history()
+                .reads()
+                .map(one -> one.client().owner())
+                .collect(Collectors.toSet());
+        boolean helps = setup.clients().stream()
+                .map(Setup.ClientPlan::settings)
+                .anyMatch(client -> readers.contains(client.id())
+                        && !client.policy().equals(ReadPolicies.ROAMING)
+                        && client.sees().size() > 1
+                        && unread.stream().anyMatch(client.sees()::contains));
+        return helps ? "; 'routing: roaming' lets clients ask " + whom + "." : ".";
+    }
+
+    /** With R + W > N it does not matter which replica a client asks. */
+    private boolean quorumsOverlap() {
+        if (setup.cluster().protocol().settings().stream()
+                .noneMatch(one -> one.name().equals(READ_QUORUM))) {
+            return false;
+        }
+        long replicas = setup.cluster()
+                .settings()
+                .number("replicas", setup.cluster().nodes().size());
+        return leastQuorum(READ_QUORUM, ClientSettings.Levels::reads, replicas)
+                        + leastQuorum("write-quorum", ClientSettings.Levels::writes, replicas)
+                > replicas;
+    }
+
+    private long leastQuorum(
+            String setting,
+            Function<ClientSettings.Levels, ConsistencyLevel> level,
+            long replicas) {
+        long majority = replicas / 2 + 1;
+        return Stream.concat(
+                        setup.clients().stream()
+                                .map(one -> level.apply(one.settings().levels())),
+                        setup.script().stream().flatMap(step -> Stream.ofNullable(step.level())))
+                .mapToLong(one -> one == ConsistencyLevel.STRONG
+                        ? setup.cluster().settings().number(setting, majority)
+                        : one == ConsistencyLevel.QUORUM ? majority : 1)
+                .min()
+                .orElse(1);
     }
 
     private boolean allReadsAreStrong() {

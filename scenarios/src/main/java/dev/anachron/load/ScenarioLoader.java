@@ -555,7 +555,20 @@ public final class ScenarioLoader {
         return plan.changes().stream()
                 .filter(entry ->
                         !EXPLAINED_ELSEWHERE.contains(Changes.split(entry.key()).get(0)))
-                .map(entry -> entry.key() + ": " + shown(entry.value()))
+                .filter(entry -> !entry.key().endsWith(".note"))
+                .map(entry -> entry.key() + ": " + shown(withoutNotes(entry.value())))
                 .toList();
+    }
+
+    /** A note says what happens, which may be false after a change of the set-up. */
+    private static Tree withoutNotes(Tree tree) {
+        if (tree instanceof Tree.Items list) {
+            return new Tree.Items(
+                    list.place(),
+                    list.items().stream().map(ScenarioLoader::withoutNotes).toList());
+        }
+        return tree instanceof Mapping step && step.find("at") != null
+                ? step.without("note")
+                : tree;
     }
 }

@@ -39,9 +39,7 @@ record Result(Document document, Loaded loaded, Judged judged) {
     }
 
     boolean measures(Operation operation) {
-        return judged().dossier()
-                .load()
-                .measures(operation.client(), Math.max(0, operation.invokedNanos()));
+        return judged().dossier().counts(operation);
     }
 
     List<Operation> operations() {

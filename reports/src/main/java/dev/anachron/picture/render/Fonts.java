@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** The bundled fonts, in every size that was used. The fonts of the system are never used. */
 final class Fonts {
@@ -46,6 +47,17 @@ final class Fonts {
     static Font of(double size, boolean bold) {
         return SIZES.computeIfAbsent(
                 new Key((float) size, bold), key -> (bold ? BOLD : PLAIN).deriveFont(key.size));
+    }
+
+    /** The first different letters of the text that the fonts cannot draw. */
+    static String missing(String text, int most) {
+        return text.codePoints()
+                .filter(letter -> !Character.isWhitespace(letter)
+                        && !(PLAIN.canDisplay(letter) && BOLD.canDisplay(letter)))
+                .distinct()
+                .limit(most)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
     }
 
     private static Font load(Path file) {

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks whether this machine can draw pictures. */
 public final class Pictures {
+    private static final int LETTERS_SHOWN = 3;
+
     private static boolean tested;
     private static @Nullable String missing;
 
@@ -44,6 +46,18 @@ public final class Pictures {
                         "Note: no PNG files were written, since this Java cannot load its font libraries."
                                 + " Install HarfBuzz and FreeType (Debian, Ubuntu: libharfbuzz0b and libfreetype6), or a complete Java."
                                 + "\nJava reported: " + cause);
+    }
+
+    /** The notice for the user if the font of PNG files lacks letters of this text. */
+    public static Optional<String> missingLetters(String text) {
+        // The font has all of Latin-1, and asking it takes time.
+        if (text.chars().allMatch(letter -> letter < 0x100) || !canPaint()) {
+            return Optional.empty();
+        }
+        return Optional.of(Fonts.missing(text, LETTERS_SHOWN))
+                .filter(letters -> !letters.isEmpty())
+                .map(letters -> "Note: the font of the PNG files lacks letters such as " + letters
+                        + ", and shows boxes.");
     }
 
     private static Throwable firstCause(Throwable failure) {

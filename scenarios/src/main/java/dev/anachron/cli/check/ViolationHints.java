@@ -1,5 +1,6 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
@@ -10,6 +11,7 @@ import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Shell;
@@ -47,12 +49,15 @@ final class ViolationHints {
             return finding;
         }
         List<Operation> shown = shown(verdict);
+        String option = option(finding.checker(), shown);
+        // An initial value that explains everything is likelier than a wrongly recorded failure.
         List<Operation> failed = shown.stream()
+                .filter(seer -> option.isEmpty() || read.type() == ObjectType.QUEUE)
                 .map(seer -> FailedChanges.shownBy(seer, read.history()))
                 .filter(some -> !some.isEmpty())
                 .findFirst()
                 .orElse(List.of());
-        String hint = (failed.isEmpty() ? option(finding.checker(), shown) : failure(failed))
+        String hint = (failed.isEmpty() ? option : failure(failed))
                 + (isProof(finding.checker(), shown)
                         ? ""
                         : " The listed operations are an excerpt: the proof needs others, too.");
@@ -120,11 +125,26 @@ final class ViolationHints {
         return shown.stream()
                 .filter(this::mayBeInitial)
                 .findFirst()
-                .filter(seen -> helps(edn(seen.value()), checker))
-                .map(seen -> " (If " + seen.command().key() + " held " + edn(seen.value())
+                .filter(seen -> helps(edn(found(seen)), checker))
+                .map(seen -> " (If " + seen.command().key() + " held " + edn(found(seen))
                         + " before this history began, say --initial "
-                        + Shell.quoted(edn(seen.value())) + ".)")
+                        + Shell.quoted(edn(found(seen))) + "." + orFailure(seen) + ")")
                 .orElse("");
+    }
+
+    /** The other explanation, if a failed change would have written that value. */
+    private String orFailure(Operation seen) {
+        return FailedChanges.shownBy(seen, read.history()).isEmpty()
+                ? ""
+                : " If not, a change that may have taken effect was recorded as :fail, not :info.";
+    }
+
+    /** The value that an operation read, or that a successful compare-and-set compared. */
+    private static Value found(Operation seen) {
+        if (seen.command() instanceof Command.CompareAndSet swap) {
+            return seen.mayChange() ? swap.expected() : Value.NIL;
+        }
+        return seen.isRead() ? seen.value() : Value.NIL;
     }
 
     private boolean helps(String initial, String checker) {
@@ -143,19 +163,20 @@ final class ViolationHints {
     private Stream<Operation> changes(Operation seen) {
         return read.history().operations().stream()
                 .filter(other -> other.command().key().equals(seen.command().key()))
-                .filter(other -> !other.isRead());
+                .filter(other ->
+                        !other.isRead() && !other.equals(seen) && other.outcome() != Outcome.FAIL);
     }
 
     /**
-     * Whether an operation read a value that no operation can have written before, and that none
+     * Whether an operation found a value that no operation can have written before, and that none
      * had replaced.
      */
     private boolean mayBeInitial(Operation seen) {
-        if (!seen.ok() || !seen.isRead() || Value.isEmpty(seen.value())) {
+        if (!seen.ok() || Value.isEmpty(found(seen))) {
             return false;
         }
-        Set<Value> values = new HashSet<>(Value.items(seen.value()));
-        values.add(seen.value());
+        Set<Value> values = new HashSet<>(Value.items(found(seen)));
+        values.add(found(seen));
         return changes(seen)
                 .noneMatch(other -> (other.ok() && other.precedes(seen))
                         || (values.contains(FailedChanges.made(other.command()))

@@ -1,5 +1,6 @@
 package dev.anachron.cli.option;
 
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.result.Rendering;
 import dev.anachron.text.Nearest;
 import java.nio.file.Files;
@@ -62,6 +63,16 @@ public final class ChartArguments {
                         .println("Note: the chart '" + name + "' was not drawn: it needs "
                                 + Rendering.needs(name) + ".");
             }
+        }
+    }
+
+    /** Says so if the pictures in the folder cannot show this text of the user. */
+    public void tellMissingLetters(Path folder, String text) {
+        if (!svg && Files.isDirectory(folder.resolve("charts"))) {
+            Pictures.missingLetters(text)
+                    .ifPresent(notice -> spec.commandLine()
+                            .getErr()
+                            .println(notice + " --svg writes files that have them."));
         }
     }
 

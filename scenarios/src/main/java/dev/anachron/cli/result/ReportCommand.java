@@ -73,6 +73,8 @@ public final class ReportCommand extends Subcommand {
             charts.tellMissing(
                     stored.folder(),
                     stored.variants().stream().map(one -> one.name()).toList());
+            charts.tellMissingLetters(
+                    stored.folder(), page.page().question() + page.page().bareAnswer());
             return stored.folder().resolve("report.html");
         }
         WholeFile.at(out)

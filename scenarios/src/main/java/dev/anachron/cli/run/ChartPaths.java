@@ -1,17 +1,35 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.answer.Answer;
+import dev.anachron.report.Report;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the two pictures that most users look for among the files of a result. */
 final class ChartPaths {
+    private static final int COMMANDS_AT_MOST = 200;
+
     private ChartPaths() {}
 
     static List<String> lines(Path folder) {
         return Stream.concat(line("Overview: ", "overview", folder), line("Why: ", "why", folder))
                 .toList();
+    }
+
+    /** What these pictures may show of the user's own words. */
+    static String textOfUser(Report report) {
+        return report.scenario().question()
+                + (report.scenario().told().answer().isEmpty()
+                        ? ""
+                        : Answer.of(report).text())
+                + report.main().run().history().operations().stream()
+                        .limit(COMMANDS_AT_MOST)
+                        .map(one -> one.command().text())
+                        .collect(Collectors.joining());
     }
 
     private static Stream<String> line(String label, String chart, Path folder) {

@@ -232,6 +232,7 @@ public final class RunCommand extends Subcommand {
         charts.tellMissing(
                 folder,
                 report.variants().stream().map(one -> one.variant().name()).toList());
+        charts.tellMissingLetters(folder, ChartPaths.textOfUser(report));
         present(folder.resolve("report.html"));
         summary.ifPresent(ShortTranscript::printAnswer);
         if (!json

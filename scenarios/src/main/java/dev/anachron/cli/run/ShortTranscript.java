@@ -8,14 +8,16 @@ import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Prints the story of the main variant, all surprises, the table, and the answer. */
+/** Prints one story, all unmet expectations, the table, and the answer. */
 public final class ShortTranscript {
     private final Terminal terminal;
     private final Report report;
@@ -37,9 +39,9 @@ public final class ShortTranscript {
             printDetails();
             return;
         }
-        String main = report.main().variant().name();
+        String told = told().variant().name();
         report.variants()
-                .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
+                .forEach(judged -> variant(judged, judged.variant().name().equals(told)));
         FittedTable.print(RunTable.of(report, false), terminal);
         layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows more."));
@@ -75,15 +77,22 @@ public final class ShortTranscript {
         }
     }
 
-    /** A variant with an unmet expectation tells all its stories, since any of them may hold the reason. */
-    private void variant(Judged judged, boolean main) {
-        boolean met = !judged.refuted();
-        Optional<ShortStory> story = main && met
+    /** Only one story is told: that of a surprise, or else that of the main variant. */
+    private Judged told() {
+        return Stream.concat(Stream.of(report.main()), report.variants().stream())
+                .filter(one -> Transcript.surprise(one).isPresent())
+                .findFirst()
+                .orElse(report.main());
+    }
+
+    private void variant(Judged judged, boolean told) {
+        Optional<Finding> surprise = Transcript.surprise(judged).filter(one -> told);
+        Optional<ShortStory> story = told && surprise.isEmpty()
                 ? report.summary().focus(judged).map(focus -> ShortStory.of(judged, focus))
                 : Optional.empty();
-        boolean steps = main && met && story.isEmpty() && Steps.captioned(judged);
+        boolean steps = told && surprise.isEmpty() && story.isEmpty() && Steps.captioned(judged);
         List<Transcript.Field> remarks = parts.remarks(judged);
-        if (met && story.isEmpty() && !steps && remarks.isEmpty()) {
+        if (!judged.refuted() && story.isEmpty() && !steps && remarks.isEmpty()) {
             return;
         }
         layout.line("");
@@ -92,11 +101,11 @@ public final class ShortTranscript {
         }
         parts.unmet(judged);
         remarks.forEach(parts::field);
+        parts.undecided(judged);
+        surprise.ifPresent(one -> parts.surprise(judged, one));
         story.ifPresent(one -> parts.story(judged, one));
         if (steps) {
             parts.stepByStep(judged);
-        } else if (!met) {
-            parts.reasons(judged);
         }
     }
 

@@ -157,7 +157,7 @@ public final class Transcript {
     /**
      * Prints the reasons for violations, except those that follow from the violation of a weaker
      * model or are undecided for the same reason. Returns the stories that it printed. */
-    Set<List<Told>> reasons(Judged judged) {
+    private Set<List<Told>> reasons(Judged judged) {
         Map<String, Verdict> verdicts = judged.verdicts();
         Set<String> open = new LinkedHashSet<>();
         Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
@@ -182,15 +182,46 @@ public final class Transcript {
                     .ifPresent(finding -> story(judged, finding, finding.equals(first)));
         }
         for (Finding finding : judged.unanswered()) {
-            Measured measured = judged.measured(finding.checker());
-            line("  why "
-                    + MeasureSentences.clause(
-                            finding.checker(), measured.value(), measured.unit(), judged.dossier())
-                    + ":");
+            why(judged, finding);
             story(judged, finding, finding.equals(first));
             stories.add(story(judged, finding));
         }
         return stories;
+    }
+
+    private void why(Judged judged, Finding number) {
+        Measured measured = judged.measured(number.checker());
+        line("  why "
+                + MeasureSentences.clause(
+                        number.checker(), measured.value(), measured.unit(), judged.dossier())
+                + ":");
+    }
+
+    /** The first broken promise or exceeded limit that the variant did not expect. */
+    static Optional<Finding> surprise(Judged judged) {
+        return Stream.concat(
+                        judged.findings().stream().filter(one -> one.status() == Status.INVALID),
+                        judged.unanswered().stream())
+                .filter(judged::isUnmet)
+                .findFirst();
+    }
+
+    /** Prints an unexpected finding with its story. */
+    void surprise(Judged judged, Finding finding) {
+        if (judged.findings().contains(finding)) {
+            reason(List.of(finding));
+        } else {
+            why(judged, finding);
+        }
+        story(judged, finding, true);
+    }
+
+    /** Prints why the first expected promise that is undecided could not be decided. */
+    void undecided(Judged judged) {
+        judged.findings().stream()
+                .filter(one -> one.verdict().status() == Status.UNKNOWN && judged.isUnmet(one))
+                .limit(1)
+                .forEach(one -> reason(List.of(one)));
     }
 
     /** Of promises that were broken in the same way, finds the promise with a story. */

@@ -38,6 +38,6 @@ public final class MergeCommand extends Subcommand {
         output.check();
         mayReplace(out);
         Summary summary = merge.into(out);
-        return output.tell(terminal(), summary, out);
+        return output.tell(terminal(), summary.design().scenario(), summary, out);
     }
 }

@@ -8,6 +8,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
+import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.run.Version;
@@ -134,7 +135,8 @@ public final class SweepCommand extends Subcommand {
                         .println(
                                 "Note: the seeds ran out before the precision of --until was reached; --seeds allows more.");
             }
-            return output.tell(terminal(), summary, folder);
+            return output.tell(
+                    terminal(), ScenarioName.asWritten(source, design.scenario()), summary, folder);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.anachron.cli.search;
 
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.SweepJson;
 import dev.anachron.result.WholeFile;
@@ -32,7 +33,8 @@ final class SweepOutput {
     }
 
     /** Prints the requested output, and returns the exit code. */
-    int tell(Terminal terminal, Summary summary, Path folder) throws CannotWriteException {
+    int tell(Terminal terminal, String title, Summary summary, Path folder)
+            throws CannotWriteException {
         if (junit != null) {
             SweepFiles.junit(summary, junit);
         }
@@ -40,8 +42,14 @@ final class SweepOutput {
             byte[] bytes = SweepJson.summary(summary);
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
         } else {
-            new SweepText(terminal, summary).print(folder);
+            new SweepText(terminal, summary).print(title, folder);
         }
+        Pictures.missingLetters(summary.variables().question())
+                .ifPresent(
+                        notice -> terminal.err()
+                                .println(
+                                        notice
+                                                + " The SVG files beside them, as --svg writes them for a run, have them."));
         return Exit.of(summary.outcome());
     }
 }

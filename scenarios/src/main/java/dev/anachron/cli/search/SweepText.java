@@ -38,8 +38,8 @@ final class SweepText {
         this.answer = new SweepAnswer(summary);
     }
 
-    void print(Path folder) {
-        layout.line(terminal.bold(summary.design().scenario()) + ", seeds " + answer.seeds() + ": "
+    void print(String title, Path folder) {
+        layout.line(terminal.bold(title) + ", seeds " + answer.seeds() + ": "
                 + Counts.of(summary.runs(), "run") + ", Anachron "
                 + summary.design().version());
         if (!summary.variables().question().isEmpty()) {

@@ -229,7 +229,7 @@ public final class ScenarioReader {
     public String question() {
         String question = text("question");
         Tree written = top.find("question");
-        if (written != null && !question.isEmpty() && !question.matches("(?s).*[?？؟;].*")) {
+        if (written != null && !question.isEmpty() && !question.matches("(?s).*[?？؟;。].*")) {
             problems.notice(
                     written.place(),
                     Text.quoted(question)

@@ -149,7 +149,7 @@ public final class KnobsReader {
             String own = KnobScale.same(knob.value(), values);
             return new Knob(knob.path(), knob.label(), knob.unit(), own, values, true);
         } catch (Malformed e) {
-            problems.add(range.place(), e.text());
+            leaveOut(range.place(), e.text());
             return null;
         }
     }
@@ -190,7 +190,7 @@ public final class KnobsReader {
                 wrong.addAll(trial.apply(changed));
             }
             for (Problem problem : wrong.all()) {
-                problems.add(
+                leaveOut(
                         place,
                         "the scenario does not take " + knob.path() + " = " + value + ": "
                                 + problem.text());
@@ -209,16 +209,22 @@ public final class KnobsReader {
             List<String> there = keys(found);
             Tree next = below(found, key);
             if (next == null || next.isNothing()) {
-                problems.add(
+                leaveOut(
                         place,
                         (so.isEmpty() ? "the scenario" : "'" + so + "'") + " has no "
-                                + Text.quoted(key) + Nearest.expectation(key, there));
+                                + Text.quoted(key)
+                                + (there.contains(key) ? "" : Nearest.hint(key, there)));
                 return null;
             }
             so.append(so.isEmpty() ? "" : ".").append(key);
             found = next;
         }
         return found;
+    }
+
+    /** Whoever edits the set-up should not have to mend the knobs, too. */
+    private void leaveOut(Place place, String reason) {
+        problems.notice(place, "this knob is left out: " + reason);
     }
 
     private static List<String> keys(Tree tree) {

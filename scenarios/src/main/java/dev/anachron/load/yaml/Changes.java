@@ -1,5 +1,6 @@
 package dev.anachron.load.yaml;
 
+import dev.anachron.base.Counts;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -20,12 +21,18 @@ public final class Changes {
     /** Sections whose keys may contain dots. */
     private static final List<String> FLAT = List.of("expect", "published");
 
+    private static final List<String> LISTS = List.of("faults", "script", "clients");
+
     private final Place place;
     private final Problems problems;
     private final List<String> path;
     private final Tree value;
 
-    private Changes(Place place, Problems problems, List<String> path, Tree value) {
+    /** The variant that makes the change; empty for other changes. */
+    private final String variant;
+
+    private Changes(Place place, Problems problems, List<String> path, Tree value, String variant) {
+        this.variant = variant;
         this.place = place;
         this.problems = problems;
         this.path = path;
@@ -34,6 +41,11 @@ public final class Changes {
 
     /** The tree with a change; the same tree if the path does not exist. */
     public static Mapping apply(Mapping root, Entry change, Problems problems) {
+        return apply(root, change, "", problems);
+    }
+
+    /** The tree with a change of this variant. */
+    public static Mapping apply(Mapping root, Entry change, String variant, Problems problems) {
         List<String> path = split(change.key());
         if (path.contains("")) {
             problems.add(
@@ -43,7 +55,7 @@ public final class Changes {
                             + " cluster.settings");
             return root;
         }
-        Changes changes = new Changes(change.place(), problems, path, change.value());
+        Changes changes = new Changes(change.place(), problems, path, change.value(), variant);
         return (Mapping) changes.at(root, 0);
     }
 
@@ -92,6 +104,11 @@ public final class Changes {
             return value;
         }
         String key = path.get(index);
+        boolean none = tree.isNothing() || Tree.textOf(tree).equals("none");
+        if (none && index == 1 && LISTS.contains(path.get(0)) && key.matches("\\d+")) {
+            missing("the scenario has no " + Text.quoted(path.get(0)));
+            return tree;
+        }
         if (tree.isNothing() || (key.equals("+") && Tree.textOf(tree).equals("none"))) {
             return at(key.equals("+") ? new Items(place, List.of()) : empty(), index);
         }
@@ -126,6 +143,10 @@ public final class Changes {
             Tree old = items.items().get(number - 1);
             return items.with(number - 1, at(old, index + 1));
         }
+        if (!variant.isEmpty() && key.matches("[1-9]\\d*")) {
+            missing(so(index) + " has " + Counts.of(items.items().size(), "item"));
+            return items;
+        }
         List<String> names = names(items);
         String count = items.items().isEmpty()
                 ? "it is empty"
@@ -137,6 +158,14 @@ public final class Changes {
                         + (names.isEmpty() ? "" : " or a name (" + String.join(", ", names) + ")")
                         + Nearest.hint(key, names));
         return items;
+    }
+
+    private void missing(String reason) {
+        problems.add(
+                place,
+                (variant.isEmpty() ? "this" : "the variant " + Text.quoted(variant)) + " changes "
+                        + String.join(".", path) + ", but " + reason
+                        + "; delete this change, or put the item back");
     }
 
     private Tree append(Items items, int index) {

@@ -12,10 +12,15 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.Events;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +38,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Termination extends AbstractChecker {
     private static final long DEADLINE_NANOS = SimTime.SECOND;
+
+    private static final Set<FaultType> KEEPING_AWAY = EnumSet.of(
+            FaultType.PARTITION,
+            FaultType.PAUSE,
+            FaultType.LOSS,
+            FaultType.HOLD,
+            FaultType.JAM,
+            FaultType.DELAY);
 
     public Termination() {
         super(
@@ -56,13 +69,21 @@ public final class Termination extends AbstractChecker {
         if (endNanos - calmNanos < DEADLINE_NANOS) {
             return Verdict.untested("Nothing to judge: a fault struck in the last second.");
         }
+        List<FaultDescription> lasting = lasting(part);
+        if (lasting.stream()
+                .anyMatch(fault ->
+                        fault.type() == FaultType.PARTITION || fault.type() == FaultType.PAUSE)) {
+            return Verdict.untested("Nothing to judge: a partition or pause lasted until the end.");
+        }
         Decisions decisions = Decisions.of(part.trace());
+        lasting.forEach(fault -> fault.parties().forEach(node -> decisions.byNode.remove(node)));
         for (Operation change : part.history().operations()) {
             long waitedNanos = Math.min(change.returnedNanos(), endNanos)
                     - Math.max(change.invokedNanos(), calmNanos);
             if (!change.isRead()
                     && waitedNanos >= DEADLINE_NANOS
-                    && !decisions.commands.contains(change.command())) {
+                    && !decisions.commands.contains(change.command())
+                    && !neverAskedLeader(change.client(), part)) {
                 return undecided(change, waitedNanos);
             }
         }
@@ -71,6 +92,30 @@ public final class Termination extends AbstractChecker {
                 ? behind
                 : Verdict.valid("All " + decisions.first.size() + " instances were decided by every"
                         + " node that was up.");
+    }
+
+    /** The faults that never ended. No protocol can tell a decision to a node that they keep away. */
+    private static List<FaultDescription> lasting(Dossier part) {
+        return part.timeline().faults().stream()
+                .filter(fault -> fault.toNanos() >= part.trace().endNanos())
+                .map(fault -> fault.began().description())
+                .filter(fault -> KEEPING_AWAY.contains(fault.type()))
+                .toList();
+    }
+
+    /** A client that does not see the leader is as good as cut off from it. */
+    private static boolean neverAskedLeader(NodeId client, Dossier part) {
+        List<RoleSpan> leaderships = part.timeline().leaderships();
+        if (leaderships.isEmpty()) {
+            return false;
+        }
+        RoleSpan last = leaderships.get(leaderships.size() - 1);
+        return last.toNanos() >= part.trace().endNanos()
+                && part.trace().endNanos() - last.fromNanos() >= DEADLINE_NANOS
+                && part.trace()
+                        .of(Sent.class)
+                        .noneMatch(sent ->
+                                sent.from().equals(client) && sent.to().equals(last.node()));
     }
 
     /** Whether any node decided or proposed anything. */

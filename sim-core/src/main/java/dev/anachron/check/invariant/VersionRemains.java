@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -57,7 +58,7 @@ final class VersionRemains implements Remains {
     /** By object, the acknowledged versions that are there. */
     private final Map<String, SortedSet<Version>> kept = new LinkedHashMap<>();
     /** The versions that a newer write had overwritten before a late retry overwrote that one. */
-    private final SortedSet<Version> overwritten = new TreeSet<>();
+    private final NavigableSet<Version> overwritten = new TreeSet<>();
 
     /** Objects that lost a version of which this may have been the last copy. */
     private final SortedSet<String> doubtful = new TreeSet<>();
@@ -177,7 +178,7 @@ final class VersionRemains implements Remains {
             List<Version> gone = versionsOfKey.stream()
                     .filter(version -> !remains(key, version))
                     .toList();
-            gone.forEach(versionsOfKey::remove);
+            gone.forEach(version -> versionsOfKey.remove(version));
             excuseOverwritten(key, gone);
         }
         doubtful.clear();

@@ -348,7 +348,8 @@ public final class IsolationJudge {
         boolean related = ordering == null
                 ? Objects.requireNonNull(search).related()
                 : ordering.graph().dataEdges() > 0;
-        if (related) {
+        // The order of a session relates transactions even if none of them wrote.
+        if (related && IntStream.range(0, on.operations()).anyMatch(on::writes)) {
             return Verdict.valid("There is no forbidden cycle.");
         }
         return Objects.requireNonNull(reads).afterOwnWrite()

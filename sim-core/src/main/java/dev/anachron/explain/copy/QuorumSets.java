@@ -1,5 +1,6 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -208,6 +209,9 @@ public record QuorumSets(StoryBuilder story, Change change) {
             List<HeldVersion> replicas = exchange.heard().stream()
                     .map(one -> held(one.replica(), one.version(), versions))
                     .toList();
+            if (mayBeOnlyAccepted() && HeldVersion.currentNodes(replicas).isEmpty()) {
+                return;
+            }
             Copy.Heard heard = new Copy.Heard(
                     served.atNanos(),
                     read,
@@ -222,6 +226,14 @@ public record QuorumSets(StoryBuilder story, Change change) {
                             && write.atNanos() <= read.invokedNanos())
                     .forEach(write -> story.add(new Copy.Overlap(heard.atNanos(), write, heard)));
         }
+    }
+
+    /** Whether replicas may hold the change as an accepted proposal, which their versions do not show. */
+    boolean mayBeOnlyAccepted() {
+        Operation asked = change.operation();
+        return (asked == null || !asked.ok())
+                && (change.command() instanceof Command.PutIfAbsent
+                        || change.command() instanceof Command.CompareAndSet);
     }
 
     /** A node that has crashed is left out, since it notes nothing if its disk is empty. */

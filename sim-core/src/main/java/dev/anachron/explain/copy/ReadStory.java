@@ -290,7 +290,9 @@ public final class ReadStory {
 
         paths.tellLosses(
                 node -> lacking.contains(node) || paths.copies.holders().isEmpty());
-        paths.tellHolders(knownNanos);
+        if (!new QuorumSets(story, change).mayBeOnlyAccepted()) {
+            paths.tellHolders(knownNanos);
+        }
         boolean hadIt = asked.isEmpty()
                 ? paths.copies.holders().contains(server)
                 : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));

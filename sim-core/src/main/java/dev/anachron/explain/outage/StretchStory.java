@@ -155,10 +155,7 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         if (operation.ok() && own.nanos() == operation.latencyNanos()) {
             OutageStory.timeSpent(operation, story.part).ifPresent(claims::add);
         }
-        RollCall asked = asked(own);
-        if (!asked.hasObstacle() && own.fromNanos() > operation.invokedNanos()) {
-            asked = asked(new Interval(operation.invokedNanos(), own.toNanos()));
-        }
+        RollCall asked = asked(new Interval(operation.invokedNanos(), own.toNanos()));
         // A node that has sent its answer, or has not got to the request yet, waits for nothing.
         List<NodeId> done = asked.peers().stream()
                 .filter(peer -> peer.fate() == Fate.ANSWER_LOST

@@ -122,13 +122,13 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         } else if (claim instanceof Copy.Overlap sets) {
             nodes = HeldVersion.nodes(sets.read().replicas());
         }
-        return nodes.stream().filter(node -> !effects(node).isEmpty()).findFirst();
+        return nodes.stream().filter(node -> !effects(node, "").isEmpty()).findFirst();
     }
 
     /** The text is empty if the claim has no short sentence. */
     private String of(Claim claim) {
         if (claim instanceof Step.Unaware unaware) {
-            return after(unaware.own().node(), "still believed that it was the leader");
+            return after(unaware.own().node(), "", "still believed that it was the leader");
         } else if (claim instanceof Copy.Behind behind) {
             return after(
                     behind.node(),
@@ -160,11 +160,23 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     /** A sentence about a node, which begins with the fault that kept the news from it. */
     private String after(NodeId node, String deed) {
-        String faults = effects(node);
+        // The sender may be the one that is alone.
+        List<NodeId> senders = story.all(Path.Messages.class)
+                .filter(one -> one.to().contains(node)
+                        && one.fault() != null
+                        && one.fault().description().type() == FaultType.PARTITION)
+                .flatMap(one -> one.by().stream())
+                .distinct()
+                .toList();
+        return after(node, senders.isEmpty() ? "" : " from " + NodeId.list(senders), deed);
+    }
+
+    private String after(NodeId node, String cutFrom, String deed) {
+        String faults = effects(node, cutFrom);
         return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + deed + ".";
     }
 
-    private String effects(NodeId node) {
+    private String effects(NodeId node, String cutFrom) {
         Stream<FaultType> stops = story.all(Step.Processes.class)
                 .filter(one ->
                         one.nodes().contains(node) && one.change() == ProcessChanged.Change.PAUSED)
@@ -175,15 +187,15 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .map(one -> one.description().type());
         return Stream.concat(stops, links)
                 .filter(blamed)
-                .map(CauseSentences::effect)
+                .map(fault -> effect(fault, cutFrom))
                 .filter(one -> !one.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" and "));
     }
 
-    private static String effect(FaultType fault) {
+    private static String effect(FaultType fault, String cutFrom) {
         return switch (fault) {
-            case PARTITION -> "was cut off";
+            case PARTITION -> "was cut off" + cutFrom;
             case PAUSE, GARBAGE_COLLECTION -> "had been paused";
             case CRASH, POWER_CUT -> "had been down";
             case LOSS -> "missed messages";

@@ -10,6 +10,7 @@ import dev.anachron.picture.figure.Overview;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.view.chart.latency.LatencyMarks;
 import dev.anachron.picture.view.chart.staleness.StalenessMarks;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Harm;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Makes the overview: a column for each variant or, without variants, for the client groups of each level and region. */
 public final class OverviewChart {
@@ -91,19 +93,27 @@ public final class OverviewChart {
         return judged.variant().setup().measuring().about();
     }
 
-    /** What became of the promise that the question is about; empty if it is about none. */
+    /** What became of the promise that the question is about, or else the first that the table names as broken. */
     private static String verdict(Judged judged) {
         String promise = about(judged);
-        return Findings.named(judged, promise)
-                .map(finding -> switch (finding.status()) {
-                    case INVALID -> "broke " + promise;
-                    case UNKNOWN -> promise + " undecided";
-                    case VALID ->
-                        Harm.isKept(judged, promise)
+        return broken(judged)
+                .map(name -> "broke " + name)
+                .or(() -> Findings.named(judged, promise)
+                        .map(finding -> Harm.isKept(judged, promise)
                                 ? "kept " + promise + " in this run"
-                                : promise + " untested";
-                })
+                                : promise
+                                        + (finding.status() == Verdict.Status.UNKNOWN
+                                                ? " undecided"
+                                                : " untested")))
                 .orElse("");
+    }
+
+    private static Optional<String> broken(Judged judged) {
+        String about = about(judged);
+        return Findings.named(judged, about).isPresent()
+                ? Optional.of(about)
+                        .filter(promise -> Findings.is(judged, promise, Verdict.Status.INVALID))
+                : BrokenPromises.ofRunAbout(about, judged).stream().findFirst();
     }
 
     private static List<Choice> byGroup(Judged judged, ClientGroups groups) {
@@ -144,7 +154,7 @@ public final class OverviewChart {
             ClientGroups groups,
             int letters,
             String verdict) {
-        boolean broke = Findings.is(choice.judged, about(choice.judged), Verdict.Status.INVALID);
+        boolean broke = broken(choice.judged).isPresent();
         LatencyMarks latency = LatencyMarks.of(choice.judged, variants, groups);
         List<Figure.Band> faults = OverTime.bands(choice.judged, latency.x(), letters);
         List<Figure> figures = new ArrayList<>(List.of(new Figure(

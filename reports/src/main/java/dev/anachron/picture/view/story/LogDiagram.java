@@ -225,8 +225,10 @@ final class LogDiagram {
                     new Box(x + end + 1.5, top + 2, PADDING / 2, rowHeight - 4),
                     "further entries");
         }
-        if (!row.state().isEmpty() && end + LINE + look.width(row.state()) <= panel + 1) {
-            canvas.text(look, Anchor.START, x + end + LINE, base, row.state());
+        if (!row.state().isEmpty()) {
+            boolean roomy = end + LINE + look.width(row.state()) <= panel + 1;
+            canvas.text(
+                    look, Anchor.START, x + end + (roomy ? LINE : PADDING - 2), base, row.state());
         }
     }
 

@@ -65,7 +65,8 @@ final class OutageBars {
             boolean leads = role != null
                     && role.leads()
                     && role.toNanos() >= episode.time().toNanos();
-            episode.claims()
+            episode.claims().stream()
+                    .filter(claim -> !isBriefWait(claim, node, episode.time()))
                     .forEach(claim -> lane.addWait(claim, node, leads ? "as leader, " : ""));
         }
         new Claims(scene.story())
@@ -100,6 +101,13 @@ final class OutageBars {
             }
         }
         return lane.bars.values();
+    }
+
+    /** After the bar of one request's wait, a node would seem to have recovered. */
+    private static boolean isBriefWait(Claim claim, NodeId node, Interval stretch) {
+        return claim instanceof RollCall call
+                && call.caller().equals(node)
+                && 4 * (call.untilNanos() - call.atNanos()) < 3 * stretch.nanos();
     }
 
     /** The bar of a client's wait. It says "no answer" only if neither a result nor a refusal came. */

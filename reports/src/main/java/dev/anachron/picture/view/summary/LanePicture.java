@@ -170,10 +170,14 @@ final class LanePicture {
         }
         int cut = TextWidth.fitting(whole, Styles.BOLD, width);
         canvas.text(Styles.BOLD, Anchor.START, x, y, whole.substring(0, cut));
-        // What does not fit is in the picture, too.
-        String below = fits(whole.substring(cut).strip(), panel, width)
-                ? whole.substring(cut).strip()
-                : "";
+        String rest = whole.substring(cut).strip();
+        if (!fits(rest, panel, width) && Styles.BOLD.width(rest) <= width && !rest.isEmpty()) {
+            // The mark of the error is in the picture, too; half a sentence is nowhere else.
+            canvas.text(Styles.BOLD, Anchor.START, x, y + LINE, rest);
+            return;
+        }
+        String below =
+                rest.isEmpty() ? "" : TextWidth.cut(rest, Styles.BOLD, Math.max(room, CAPTION));
         canvas.text(Styles.BOLD, x, y + LINE, below, Styles.BOLD.and(Styles.ERROR), panel.wrong());
     }
 

@@ -21,6 +21,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Subjects;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
@@ -146,12 +147,19 @@ public final class PictureSubjects {
     /** The operation that took as long as the measure says, or else a typical write. */
     private static PictureSubject typical(Judged judged, String subject) {
         boolean latency = Waits.isLatency(subject);
-        if (!latency && !subject.equals("messages-per-operation")) {
+        // A short script has no typical request: its picture shows its steps.
+        if (!latency
+                && !subject.equals("messages-per-operation")
+                && judged.variant().setup().clients().stream()
+                        .allMatch(one -> one.workload() == null)) {
             return PictureSubject.GOOD;
         }
-        boolean reads =
-                OperationLatency.named(subject).filter(OperationLatency::reads).isPresent();
-        Predicate<Operation> asked = one -> one.ok() && one.isRead() == reads;
+        Dossier run = judged.dossier();
+        boolean reads = OperationLatency.named(subject)
+                .map(OperationLatency::reads)
+                .orElse(MeasureWords.isOfStaleness(subject)
+                        || run.history().operations().stream().allMatch(Operation::isRead));
+        Predicate<Operation> asked = one -> one.ok() && one.isRead() == reads && run.counts(one);
         List<Operation> sorted = judged.run().history().operations().stream()
                 .filter(asked)
                 .sorted(Comparator.comparing(Operation::latencyNanos))
@@ -165,9 +173,19 @@ public final class PictureSubjects {
         // The page of a long run may have only its beginning.
         return sorted.stream()
                 .filter(one -> Math.abs(one.latencyNanos() - nanos) <= nanos / TENTH)
-                .min(Comparator.comparing(Operation::id))
+                .min(Comparator.comparing(
+                                (Operation one) -> !isWithin(one, run.timeline().stops()))
+                        .thenComparing(one -> !isWithin(one, run.timeline().faults()))
+                        .thenComparing(Operation::id))
                 .map(one -> new PictureSubject(Kind.NOTHING, -1, one.id(), one.invokedNanos(), ""))
                 .orElse(PictureSubject.GOOD);
+    }
+
+    /** The picture names the faults, so its request should be one that they could have harmed. */
+    private static boolean isWithin(Operation request, List<? extends Span<?>> faults) {
+        return faults.stream()
+                .anyMatch(one -> one.contains(request.invokedNanos())
+                        && one.contains(request.returnedNanos()));
     }
 
     /** The actions of nodes that prove a violation. */
