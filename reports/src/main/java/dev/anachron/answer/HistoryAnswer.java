@@ -5,9 +5,9 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.LevelMap;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
@@ -92,7 +92,7 @@ public final class HistoryAnswer {
         if (lost > 0) {
             // An empty answer of an unordered queue is compared with only one of the items that it
             // missed.
-            boolean queue = Durability.lost(judged.dossier()).stream()
+            boolean queue = Losses.writes(judged.dossier()).stream()
                     .anyMatch(one -> one.command() instanceof Command.Enqueue);
             return (queue ? "At least " : "") + Counts.of((long) lost, "acknowledged write")
                     + (lost == 1 ? " is" : " are") + " missing in the end.";

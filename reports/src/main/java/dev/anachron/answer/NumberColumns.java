@@ -13,8 +13,8 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Report;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.VariantSummary;
@@ -77,7 +77,7 @@ record NumberColumns(Report report, boolean complete) {
         double value = Findings.number(judged, measure);
         boolean served = isServed(judged);
         return switch (measure) {
-            case "availability" -> served && LoadNotices.showsAvailability(judged);
+            case "availability" -> served && OfferedLoad.showsAvailability(judged);
             case Subjects.OUTAGE -> served && value > 0;
             case "lost-writes" -> value > 0 || (value == 0 && Harm.isKept(judged, "durability"));
             case LeaderChanges.NAME ->

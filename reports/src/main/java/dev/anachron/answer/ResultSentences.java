@@ -13,8 +13,8 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.LoadNotices;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.TwoHolders;
 import dev.anachron.report.UnspreadWrites;
@@ -104,7 +104,7 @@ public final class ResultSentences {
         boolean told =
                 Subjects.isOfWholeRun(shown.subject()) || shown.subject().equals(Subjects.OUTCOME);
         boolean often = Findings.number(judged, "availability") < MOSTLY_AVAILABLE
-                && LoadNotices.showsAvailability(judged);
+                && OfferedLoad.showsAvailability(judged);
         return LongestOutage.ofWrites(judged)
                 .map(outage -> "writes had an outage of " + outage.length())
                 .or(() -> LongestOutage.of(judged)

@@ -7,6 +7,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
+import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Report;
 
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
                 report.variants().stream()
                         .mapToDouble(one -> Findings.number(one, "requests.skipped")
                                 / Findings.number(one, "requests.offered")),
-                report.variants().stream().anyMatch(LoadNotices::hasClosedClients),
+                report.variants().stream().anyMatch(OfferedLoad::hasClosedClients),
                 requests.hasRanges()));
         if (report.variants().stream()
                 .anyMatch(one -> Findings.number(one, "stale-reads") > 0

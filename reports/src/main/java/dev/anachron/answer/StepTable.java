@@ -2,7 +2,7 @@ package dev.anachron.answer;
 
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -42,7 +42,7 @@ record StepTable(Report report) {
     }
 
     private static String harm(Told step, Judged judged) {
-        if (Durability.lost(judged.dossier()).stream()
+        if (Losses.writes(judged.dossier()).stream()
                 .anyMatch(one -> one.id() == step.operation())) {
             return " Lost later.";
         }

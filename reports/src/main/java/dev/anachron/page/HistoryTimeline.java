@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
@@ -69,7 +69,7 @@ final class HistoryTimeline {
         }
         if (Findings.number(judged, "lost-writes") > 0) {
             // A sum does not show which additions it lacks.
-            Durability.lost(judged.dossier()).stream()
+            Losses.writes(judged.dossier()).stream()
                     .filter(one -> !(one.command() instanceof Command.Add))
                     .forEach(one -> wrong.add(one.id()));
         }

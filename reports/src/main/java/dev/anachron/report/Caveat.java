@@ -32,16 +32,15 @@ public record Caveat(String text, String ofAnySeed, boolean onlyIfAll) implement
     }
 
     public static List<Caveat> of(Judged judged) {
-        return Stream.concat(
+        return Stream.of(
+                        SurprisingTargets.of(judged),
+                        UntestedQuestion.reason(judged).stream(),
+                        UnintendedEffects.of(judged),
                         Stream.concat(
-                                SurprisingTargets.of(judged),
-                                UntestedQuestion.reason(judged).stream()),
-                        Stream.of(
-                                        UnintendedEffects.of(judged),
                                         judged.variant().omissions().stream(),
                                         wholeRun(judged.variant().setup().measuring()))
-                                .flatMap(texts -> texts)
                                 .map(text -> new Caveat(text, false)))
+                .flatMap(caveats -> caveats)
                 .toList();
     }
 

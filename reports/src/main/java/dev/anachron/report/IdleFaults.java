@@ -2,6 +2,7 @@ package dev.anachron.report;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.fault.Targets;
 import dev.anachron.fault.Trigger;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.scenario.Setup;
@@ -31,9 +32,9 @@ final class IdleFaults {
         return told(fault -> true);
     }
 
-    /** The first few that may surprise. It is no surprise that a leader is not replaced by itself. */
+    /** The first few that may surprise. It is no surprise that a leader is not replaced by itself, and {@link SurprisingTargets} tells of one that was missing. */
     String surprising() {
-        return told(fault -> !isOfLeader(fault));
+        return told(fault -> !isOfLeader(fault) && !missedLeader(fault));
     }
 
     /** The faults whose triggers never came. */
@@ -61,6 +62,12 @@ final class IdleFaults {
         String some = idle.stream().limit(AT_MOST).collect(Collectors.joining("; "));
         int more = idle.size() - AT_MOST;
         return more > 0 ? some + "; and " + more + " more" : some;
+    }
+
+    private static boolean missedLeader(FaultReport fault) {
+        return fault.roles().stream()
+                .anyMatch(target -> !target.hadLeader()
+                        && Targets.LEADERS.contains(Targets.role(target.word())));
     }
 
     /** Whether an operator wanted a node to lead that already did. */

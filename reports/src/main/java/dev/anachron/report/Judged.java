@@ -11,7 +11,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
 import dev.anachron.check.clock.ClockSteps;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.Waits;
@@ -560,7 +560,7 @@ public record Judged(
     private boolean untested(Expectation expectation) {
         if (List.of("stale-reads", "lost-writes").contains(expectation.subject())) {
             return measure(expectation.subject()) == 0
-                    && run.history().operations().stream().noneMatch(Durability::isBinding)
+                    && run.history().operations().stream().noneMatch(BindingWrites::isBinding)
                     && Limits.exceeded(expectation).isPresent();
         }
         return expectation.demand() instanceof Expectation.Holds

@@ -17,9 +17,6 @@ import dev.anachron.check.measure.QueueGrowth;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.check.requests.RequestAccount;
-import dev.anachron.client.ClientSettings;
-import dev.anachron.scenario.Expectation;
-import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.trace.LoadCounts;
 
@@ -91,7 +88,8 @@ public final class LoadNotices {
 
     /** Says what a reader would not expect of numbers that cover the whole run. */
     private static Optional<String> wholeRun(Judged judged) {
-        if (!(Findings.number(judged, "availability") < 1) || !showsAvailability(judged)) {
+        if (!(Findings.number(judged, "availability") < 1)
+                || !OfferedLoad.showsAvailability(judged)) {
             return Optional.empty();
         } else if (judged.variant().setup().clients().stream()
                 .allMatch(one -> one.workload() == null)) {
@@ -273,8 +271,9 @@ public final class LoadNotices {
                                 + ", so it counts as an outage; 'measure.deadline' sets another"));
     }
 
+    /** Clients that have had their turn with a lock have nothing more to ask. */
     private static Optional<Notice> fewRequests(Judged judged) {
-        return !asksAboutAvailability(judged)
+        return !asksAboutAvailability(judged) || LongestOutage.queuesForLocks(judged)
                 ? Optional.empty()
                 : Outages.unobserved(judged.dossier())
                         .map(pause -> new Notice(
@@ -284,29 +283,7 @@ public final class LoadNotices {
                                         + SimTime.moment(pause.fromNanos())));
     }
 
-    private static Stream<String> asked(Judged judged) {
-        return Stream.concat(
-                Stream.of(judged.variant().setup().measuring().about()),
-                judged.variant().expectations().stream().map(Expectation::subject));
-    }
-
-    /** Whether a client with a rate waits for each answer. */
-    public static boolean hasClosedClients(Judged judged) {
-        return judged.variant().setup().clients().stream()
-                .map(Setup.ClientPlan::settings)
-                .anyMatch(one -> one.pace() instanceof ClientSettings.Pace.Rate
-                        && !one.insistence().open());
-    }
-
-    /** A share of the time says little about a few scripted steps, so it is shown only to those who ask for it. */
-    public static boolean showsAvailability(Judged judged) {
-        Setup setup = judged.variant().setup();
-        return !Steps.isShort(setup)
-                || setup.clients().stream().anyMatch(one -> one.workload() != null)
-                || asked(judged).anyMatch("availability"::equals);
-    }
-
     public static boolean asksAboutAvailability(Judged judged) {
-        return asked(judged).anyMatch(OF_AVAILABILITY::contains);
+        return OfferedLoad.asked(judged).anyMatch(OF_AVAILABILITY::contains);
     }
 }

@@ -7,7 +7,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
@@ -37,7 +37,7 @@ public final class SimilarViolations {
      */
     public static List<Integer> of(Dossier dossier, @Nullable Focus focus) {
         if (focus != null && focus.finding().verdict().violation() instanceof Violation.LostWrite) {
-            return Durability.lost(dossier).stream().map(Operation::id).toList();
+            return Losses.writes(dossier).stream().map(Operation::id).toList();
         }
         if (focus != null) {
             Operation wrong = focus.wrong();

@@ -62,7 +62,7 @@ public final class Subjects {
 
     /** The measure that tells of outages when the question names none. */
     public static String ofOutages(List<Judged> variants) {
-        return variants.stream().anyMatch(LoadNotices::showsAvailability) ? "availability" : OUTAGE;
+        return variants.stream().anyMatch(OfferedLoad::showsAvailability) ? "availability" : OUTAGE;
     }
 
     /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */

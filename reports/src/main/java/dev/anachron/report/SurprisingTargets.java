@@ -22,6 +22,8 @@ record SurprisingTargets(Judged judged) {
     /** These faults take a node out of service, so a reader expects another one to take over. */
     private static final Set<FaultType> DEPOSING = EnumSet.of(
             FaultType.PARTITION,
+            FaultType.JAM,
+            FaultType.HOLD,
             FaultType.CRASH,
             FaultType.POWER_CUT,
             FaultType.PAUSE,
@@ -30,9 +32,14 @@ record SurprisingTargets(Judged judged) {
             FaultType.FAILOVERS,
             FaultType.BYZANTINE);
 
+    /** A longer list of faults was drawn at random and written out, as a hunt does it. */
+    private static final int CHOSEN_AT_MOST = 20;
+
     /** Random faults often strike during an election, which is no mistake of the scenario. */
     static Stream<Caveat> of(Judged judged) {
-        if (judged.dossier().clientsOnly() || !judged.variant().drawn().isNothing()) {
+        if (judged.dossier().clientsOnly()
+                || !judged.variant().drawn().isNothing()
+                || judged.variant().setup().faults().size() > CHOSEN_AT_MOST) {
             return Stream.empty();
         }
         SurprisingTargets run = new SurprisingTargets(judged);

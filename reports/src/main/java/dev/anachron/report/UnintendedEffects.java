@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 final class UnintendedEffects {
     private UnintendedEffects() {}
 
-    static Stream<String> of(Judged judged) {
+    static Stream<Caveat> of(Judged judged) {
         return judged.dossier().clientsOnly()
                 ? Stream.empty()
                 : Stream.of(
-                                restartOfRunningNode(judged),
-                                passedOnRead(judged),
-                                noReplica(judged.variant().setup()))
+                                restartOfRunningNode(judged).map(text -> new Caveat(text, false)),
+                                // Beside a variant whose replica answers, passing the read on is
+                                // the remedy.
+                                passedOnRead(judged).map(text -> new Caveat(text, true)),
+                                noReplica(judged.variant().setup())
+                                        .map(text -> new Caveat(text, false)))
                         .flatMap(Optional::stream);
     }
 

@@ -11,7 +11,7 @@ import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
-import dev.anachron.report.LoadNotices;
+import dev.anachron.report.OfferedLoad;
 
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -80,8 +80,8 @@ public record TableNumbers(
             Judged judged, List<String> clients, List<String> asked, String subject) {
         Dossier run = judged.dossier();
         SortedMap<String, Double> numbers = measuring(run);
-        numbers.put(FEW_STEPS, LoadNotices.showsAvailability(judged) ? 0.0 : 1.0);
-        numbers.put(ALL_OPEN, LoadNotices.hasClosedClients(judged) ? 0.0 : 1.0);
+        numbers.put(FEW_STEPS, OfferedLoad.showsAvailability(judged) ? 0.0 : 1.0);
+        numbers.put(ALL_OPEN, OfferedLoad.hasClosedClients(judged) ? 0.0 : 1.0);
         List<String> atLeast = new ArrayList<>();
         for (String name :
                 Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {

@@ -2,42 +2,108 @@ package dev.anachron.library;
 
 import dev.anachron.load.Heading;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** Finds scenarios by words. Each word must begin a word of the scenario, so that "lock" does not find "clock". */
+/**
+ * Finds scenarios by words, the best first. A rare word counts more than a common one (inverse document frequency). A word
+ * matches the beginning of another, so that "lock" finds "locks" but not "clock".
+ */
 public final class CatalogueSearch {
     private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
 
-    private CatalogueSearch() {}
+    /** The endings in which forms of a word differ. Four letters remain at least. */
+    private static final Pattern ENDING = Pattern.compile(
+            "(?<=.{4})(ability|able|ations?|ions?|ness|ing|ency|ent|ity|ies|ed|es|ly|y|e)$|(?<=.{2}[^s])s$");
 
-    /** The scenarios with all these words in name, question and tags. If there are none, stories count, too. */
-    public static List<Heading> find(String query, List<Heading> among) {
-        List<Heading> found = find(query, among, CatalogueSearch::title);
-        return found.isEmpty() ? find(query, among, one -> title(one) + " " + one.story()) : found;
+    /** The list is filled up to this length with scenarios that lack a word, or have it only in their story. */
+    private static final int FILLED_TO = 8;
+
+    private static final double IN_NAME = 3;
+    private static final double IN_QUESTION_OR_TAGS = 2;
+    private static final double IN_STORY = 1;
+
+    /** A weaker match than this share of the best is noise. */
+    private static final double LEAST_SHARE = 0.25;
+
+    private record Words(List<String> name, List<String> title, List<String> story) {
+        static Words of(Heading one) {
+            return new Words(
+                    words(one.name()),
+                    words(one.question() + " " + String.join(" ", one.tags())),
+                    words(one.story()));
+        }
+
+        double weight(String stem) {
+            if (has(name, stem)) {
+                return IN_NAME;
+            }
+            return has(title, stem) ? IN_QUESTION_OR_TAGS : has(story, stem) ? IN_STORY : 0;
+        }
+
+        private static boolean has(List<String> words, String stem) {
+            // A single letter, such as the W of a quorum, would begin too many words.
+            return words.stream()
+                    .anyMatch(
+                            word -> stem.length() > 1 ? word.startsWith(stem) : word.equals(stem));
+        }
     }
 
-    private static List<Heading> find(
-            String query, List<Heading> among, Function<Heading, String> text) {
-        List<String> wanted = words(query);
-        return among.stream()
-                .filter(one -> hasAll(words(text.apply(one)), wanted))
+    private record Match(Heading scenario, double score, boolean whole) {}
+
+    private CatalogueSearch() {}
+
+    /** Every scenario with all these words in its name, question and tags, and the best others. */
+    public static List<Heading> find(String query, List<Heading> among) {
+        List<String> stems = words(query).stream()
+                .map(word -> ENDING.matcher(word).replaceFirst(""))
+                .distinct()
+                .toList();
+        if (stems.isEmpty()) {
+            return among;
+        }
+        List<Words> all = among.stream().map(Words::of).toList();
+        double[] rarities =
+                stems.stream().mapToDouble(stem -> rarity(stem, all)).toArray();
+        List<Match> ranked = IntStream.range(0, all.size())
+                .mapToObj(i -> match(among.get(i), all.get(i), stems, rarities))
+                .filter(one -> one.score > 0)
+                .sorted(Comparator.comparingDouble(Match::score).reversed())
+                .toList();
+        return IntStream.range(0, ranked.size())
+                .filter(i -> ranked.get(i).whole
+                        || (i < FILLED_TO
+                                && ranked.get(i).score >= LEAST_SHARE * ranked.get(0).score))
+                .mapToObj(i -> ranked.get(i).scenario)
                 .toList();
     }
 
-    private static boolean hasAll(List<String> words, List<String> wanted) {
-        return wanted.stream()
-                .allMatch(start -> words.stream().anyMatch(word -> word.startsWith(start)));
+    private static double rarity(String stem, List<Words> all) {
+        long having = all.stream().filter(one -> one.weight(stem) > 0).count();
+        return StrictMath.log((all.size() + 1.0) / Math.max(1, having));
     }
 
-    private static String title(Heading scenario) {
-        return scenario.name() + " " + scenario.question() + " "
-                + String.join(" ", scenario.tags());
+    private static Match match(
+            Heading scenario, Words words, List<String> stems, double[] rarities) {
+        double[] weights = stems.stream().mapToDouble(words::weight).toArray();
+        double sum = IntStream.range(0, weights.length)
+                .mapToDouble(i -> weights[i] * rarities[i])
+                .sum();
+        long found =
+                IntStream.range(0, weights.length).filter(i -> weights[i] > 0).count();
+        return new Match(
+                scenario,
+                sum * found / weights.length,
+                IntStream.range(0, weights.length).allMatch(i -> weights[i] > IN_STORY));
     }
 
     private static List<String> words(String text) {
-        return SEPARATOR.splitAsStream(text.toLowerCase(Locale.ROOT)).toList();
+        return SEPARATOR
+                .splitAsStream(text.toLowerCase(Locale.ROOT))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 }

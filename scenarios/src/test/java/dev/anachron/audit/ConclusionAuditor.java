@@ -1,7 +1,7 @@
 package dev.anachron.audit;
 
 import dev.anachron.check.Change;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
@@ -84,7 +84,7 @@ final class ConclusionAuditor {
                 && (lost.remaining() == null
                         || (state != null
                                 && state.values(told.command().key()).contains(lost.remaining())))
-                && Durability.lost(auditor.run).contains(told)
+                && Losses.writes(auditor.run).contains(told)
                 && (lost.remaining() != null
                         || (lost.left().isEmpty()
                                 ? copies.nobodyHas(end, change)

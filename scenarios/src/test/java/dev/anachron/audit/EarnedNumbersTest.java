@@ -110,7 +110,7 @@ class EarnedNumbersTest {
                 folder.toString());
 
         assertThat(ran.unwrapped())
-                .contains("nothing put lost-writes to the test", "none of 1 succeeded");
+                .contains("nothing put lost-writes to the test", "none succeeded");
     }
 
     @Test

@@ -57,6 +57,7 @@ class CatalogueResultsTest {
     private final List<String> numbers = new ArrayList<>(List.of("scenario\tvariant\tnumbers"));
     private final Map<String, String> transcripts = new TreeMap<>();
     private final List<String> withoutCause = new ArrayList<>();
+    private final List<String> warning = new ArrayList<>();
 
     @BeforeAll
     void simulateEachVariantOnce() throws Exception {
@@ -74,6 +75,9 @@ class CatalogueResultsTest {
                     new Runs.Maker("", ""));
             List<Judged> variants = report.variants();
             transcripts.put(name, transcript(report));
+            if (SelfWarnings.areIn(report)) {
+                warning.add(name);
+            }
             for (Judged judged : variants) {
                 String row = name + "\t" + judged.variant().name() + "\t";
                 verdicts.add(row + verdicts(judged));
@@ -98,6 +102,14 @@ class CatalogueResultsTest {
                 .map(one -> DynamicTest.dynamicTest(
                         one.getKey(),
                         () -> Transcripts.compare("run/" + one.getKey() + ".txt", one.getValue())));
+    }
+
+    @Test
+    void aScenarioWarnsAboutItselfOnlyIfThatIsItsLesson() {
+        assertThat(warning).isSubsetOf(SelfWarnings.LESSONS.keySet());
+        assertThat(SelfWarnings.LESSONS.keySet())
+                .filteredOn(name -> !WholeCatalogue.isInPart(name))
+                .isSubsetOf(warning);
     }
 
     /** What {@code run --details} prints, without its heading and paths. */

@@ -66,8 +66,8 @@ class CommandsAgreeTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            run @false-loss.yaml --no-report --out ~a                     | lost writes 0                      | were lost
-            run @overwritten-between-reads.yaml --no-report --out ~a      | lost writes 0                      | was lost
+            run @false-loss.yaml --no-report --out ~a                     | Lost writes 0                      | were lost
+            run @overwritten-between-reads.yaml --no-report --out ~a      | Lost writes 0                      | was lost
             run @untested-is-kept.yaml --no-report --out ~a               | Nothing tested writes-follow-reads | The store kept
             check @no-such-key.edn                                        | Invalid: linearizable is violated  | 1 failed
             check @long-proof.edn                                         | and 14 more; --json has all        | line 25

@@ -112,9 +112,8 @@ class EverydayInputTest {
         assertThat(Ran.of("hunt", file, "--runs=2", "--out=" + folder.resolve("hunt"))
                         .out())
                 .contains("Hunting in " + name);
-        assertThat(succeeds("sweep", file, "--seeds=1..2", "--out=" + folder.resolve("sweep"))
-                        .out())
-                .contains(name);
+        succeeds("sweep", file, "--seeds=1..2", "--out=" + folder.resolve("sweep"));
+        assertThat(folder.resolve("sweep/summary.json")).content().contains(name);
         succeeds("site", file, "--out=" + folder.resolve("site"));
         assertThat(folder.resolve("site/" + name + ".html")).exists();
     }

@@ -43,7 +43,7 @@ class FirstScenariosTest {
         Ran ran = Ran.of(
                 "run", scenario, "--seed", "" + seed, "--no-report", "--out", folder.toString());
         assertThat(ran.code()).as(ran.out()).isZero();
-        assertThat(ran.out()).doesNotContain("skipped", " +");
+        assertThat(ran.out()).doesNotContain("left out  ", " +");
         return ran.out().replace('\n', ' ');
     }
 

@@ -46,6 +46,14 @@ final class AccountJudge implements Judge {
         }
     }
 
+    private static boolean waitsForFirstLeader(TraceEvent.TimerFired tick, Result result) {
+        return result.operations().stream()
+                .anyMatch(one -> one.client().equals(tick.node())
+                        && one.invokedNanos() <= tick.atNanos()
+                        && tick.atNanos() < one.returnedNanos()
+                        && result.judged().dossier().isWarmUp(one));
+    }
+
     /** The ticks of a rate that begin no operation of the workload. */
     private static long skipped(Result result) {
         Set<Command> scripted = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -69,7 +77,8 @@ final class AccountJudge implements Judge {
                                 .client(fired.node())
                                 .workload()
                                 .contains(fired.atNanos())
-                        && result.window().contains(fired.atNanos())) {
+                        && result.window().contains(fired.atNanos())
+                        && !waitsForFirstLeader(fired, result)) {
                     ticks.add(fired.number());
                 }
             } else if (event instanceof TraceEvent.Invoked invoked

@@ -37,7 +37,8 @@ final class AvailabilityJudge implements Judge {
         double longestMillis = result.judged().measure("unavailable-for");
         List<Long> down = timesWithoutNode(result);
         List<Long> waits = result.operations().stream()
-                .filter(one -> showsOutage(one, endNanos))
+                .filter(one ->
+                        showsOutage(one, endNanos) && !result.judged().dossier().isWarmUp(one))
                 .map(one -> measuredNanos(one, one, result))
                 .toList();
         long clients = result.operations().stream()
@@ -157,7 +158,9 @@ final class AvailabilityJudge implements Judge {
                                     > TIMEOUT_NANOS)) {
                 failures.clear();
             }
-            if (!one.ok() && one.returnedNanos() != SimTime.NEVER) {
+            if (!one.ok()
+                    && one.returnedNanos() != SimTime.NEVER
+                    && !result.judged().dossier().isWarmUp(one)) {
                 failures.add(one);
                 longest = Math.max(longest, measuredNanos(failures.get(0), one, result));
             }

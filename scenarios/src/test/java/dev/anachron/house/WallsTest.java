@@ -1,5 +1,6 @@
 package dev.anachron.house;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -67,6 +68,19 @@ class WallsTest {
      * {@code src/build/forbidden.txt}.
      */
     private static final List<String> GROUND = List.of("java..", "org.jspecify.annotations..");
+
+    @ParameterizedTest(name = "{0} does not know: {1}")
+    @CsvSource({
+        "ProvenLosses, Losses|CommitTimes|Staleness|WrongAnswers|Durability",
+        "Losses,       CommitTimes|Staleness|WrongAnswers|Durability",
+        "CommitTimes,  Staleness|WrongAnswers|Durability",
+        "Staleness,    WrongAnswers|Durability",
+        "WrongAnswers, Durability",
+    })
+    void lossesAndStalenessDependOneWay(String lower, String higher) {
+        assertNoDependency(
+                simpleName(lower), describe(higher, one -> one.getSimpleName().matches(higher)));
+    }
 
     @ParameterizedTest(name = "{0} sees only: {1}")
     @CsvSource(

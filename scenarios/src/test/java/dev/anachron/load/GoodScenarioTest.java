@@ -9,6 +9,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.client.Guarantee;
+import dev.anachron.client.Insistence;
 import dev.anachron.client.Markers;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.client.SessionRules;
@@ -147,7 +148,8 @@ class GoodScenarioTest {
                         sees.size() == 1 ? ReadPolicies.IN_ORDER : ReadPolicies.NEAREST,
                         new SessionRules(Guarantee.NONE, WhenBehind.LEADER, 0, Markers.PER_SHARD),
                         100_000_000,
-                        SECOND),
+                        SECOND,
+                        new Insistence(true, 0, false, false, true)),
                 RegisterWorkload.KIND,
                 Settings.of(Map.of(
                         "keys",

@@ -6,7 +6,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.History;
@@ -70,7 +70,7 @@ class WhatIsLeftTest {
                 gone.retainAll(
                         keys(later.history(), Operation::ok, true)); // the others could not be read
                 SortedSet<String> lost = keys(
-                        new History(Durability.lost(new Dossier(run.history(), run.trace()))),
+                        new History(Losses.writes(new Dossier(run.history(), run.trace()))),
                         write -> true,
                         false);
                 if (cut && gone.containsAll(lost) && wasDecidedLater(later)) {

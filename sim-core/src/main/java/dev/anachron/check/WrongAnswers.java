@@ -5,7 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Violation.WrongAnswer;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
@@ -157,7 +157,7 @@ public final class WrongAnswers {
         WriteOrder order = WriteOrder.of(part);
         return overwrote
                 || missed.stream().anyMatch(commit -> commit.entry().equals(change.version()))
-                || Durability.lost(part).contains(change)
+                || Losses.writes(part).contains(change)
                 || order.precedes(
                         answer.isRead() ? order.seen(answer) : answer.version(), change.version());
     }

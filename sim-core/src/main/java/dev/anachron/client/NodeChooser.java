@@ -12,7 +12,23 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the node for each attempt of one client, from that client's own links and answers. Its connections share one. */
+/**
+ * Chooses the node for each attempt of one client, from that client's own links and answers. Its connections share one.
+ *
+ * <pre>
+ * event         method          leader             like nearest       roaming          sticky
+ * new request   first           known leader       best healthy node  a healthy node   first node
+ * silence       afterSilence    next node          next healthy node  next node        stays
+ * redirect      afterRedirect   named leader       named leader       next node        stays
+ * node behind   afterBehind     the leader, or the node after a silence, as when-behind says
+ * refusal       afterRefusal    waits for a retry  next healthy node  next node        stays
+ * giving up     onGivenUp       moves on after 1 s avoids the node    avoids the node  stays
+ * </pre>
+ *
+ * <p>"Like nearest" are {@code nearest}, {@code spread}, {@code replicas} and {@code in-order}. {@code sticky-after-write} is
+ * {@code leader} within its window, and otherwise {@code roaming}. {@link #policy} says which column a request gets, and
+ * {@link #leavesRefusingNode} when {@code leader} moves on at once.
+ */
 final class NodeChooser {
 
     /** A client that gives up before its first retry looks for another leader after this long without any answer. */

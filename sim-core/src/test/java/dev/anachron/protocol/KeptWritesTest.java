@@ -9,6 +9,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.disk.PowerCut;
@@ -94,7 +95,7 @@ class KeptWritesTest {
         assertThat(run.history().operations())
                 .extracting(Operation::version)
                 .containsOnly(new Version(1, 1));
-        assertThat(Durability.lost(new Dossier(run.history(), run.trace())))
+        assertThat(Losses.writes(new Dossier(run.history(), run.trace())))
                 .extracting(Operation::command)
                 .containsExactly(new Command.Write("x", 1));
     }

@@ -1,5 +1,6 @@
 package dev.anachron.real;
 
+import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.txn.TransactionNames;
@@ -215,7 +216,7 @@ final class RealRun implements Observer {
             Set<String> kept = threads.submit(cluster.server(leader.get()).client()::changes)
                     .get(ANSWERS_WITHIN_SECONDS, TimeUnit.SECONDS);
             return Optional.of(TransactionNames.of(history).entrySet().stream()
-                    .filter(named -> Durability.isBinding(named.getValue())
+                    .filter(named -> BindingWrites.isBinding(named.getValue())
                             && !kept.contains(named.getKey()))
                     .map(Map.Entry::getValue)
                     .toList());

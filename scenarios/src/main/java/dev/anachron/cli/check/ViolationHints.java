@@ -50,11 +50,13 @@ final class ViolationHints {
         }
         List<Operation> shown = shown(verdict);
         String option = option(finding.checker(), shown);
-        // An initial value that explains everything is likelier than a wrongly recorded failure.
         List<Operation> failed = shown.stream()
-                .filter(seer -> option.isEmpty() || read.type() == ObjectType.QUEUE)
                 .map(seer -> FailedChanges.shownBy(seer, read.history()))
                 .filter(some -> !some.isEmpty())
+                // A compare-and-set fails every day, so an initial value that explains all is
+                // likelier.
+                .filter(some -> option.isEmpty()
+                        || !(some.get(0).command() instanceof Command.CompareAndSet))
                 .findFirst()
                 .orElse(List.of());
         String hint = (failed.isEmpty() ? option : failure(failed))

@@ -197,12 +197,17 @@ public final class Transcript {
                 + ":");
     }
 
-    /** The first broken promise or exceeded limit that the variant did not expect. */
+    /** The first broken promise or exceeded limit that the variant did not expect; the one of its answer comes first. */
     static Optional<Finding> surprise(Judged judged) {
+        List<Finding> numbers = judged.unanswered();
         return Stream.concat(
-                        judged.findings().stream().filter(one -> one.status() == Status.INVALID),
-                        judged.unanswered().stream())
-                .filter(judged::isUnmet)
+                        numbers.stream()
+                                .filter(one -> judged.refuted() && one.equals(judged.selected())),
+                        Stream.concat(
+                                        judged.findings().stream()
+                                                .filter(one -> one.status() == Status.INVALID),
+                                        numbers.stream())
+                                .filter(judged::isUnmet))
                 .findFirst();
     }
 
@@ -286,12 +291,13 @@ public final class Transcript {
         History history = judged.run().history();
         int all = history.operations().size();
         long done = history.count(Outcome.OK);
-        String few = done == 0 ? "none" : "only " + done;
+        // A count would differ from the table's, which leaves out the start and the end of the run.
+        String few = done == 0 ? "none" : "under a fifth";
         return 5 * done < all
                 ? Optional.of(new Field(
                         "operations",
-                        terminal.doubtful(few + " of " + all + " succeeded"
-                                + Staleness.inWholeRun(judged.dossier()))))
+                        terminal.doubtful(
+                                few + " succeeded" + Staleness.inWholeRun(judged.dossier()))))
                 : Optional.empty();
     }
 

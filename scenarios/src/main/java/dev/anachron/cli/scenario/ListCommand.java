@@ -26,8 +26,9 @@ public final class ListCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "WORD",
-            description = "Only scenarios with all these words in their name, question or tags, for"
-                    + " example: split brain. If there are none, stories are searched, too.")
+            description =
+                    "Search names, questions, tags and stories for these words, for example: split"
+                            + " brain. The best match comes first, and need not have every word.")
     List<String> words = new ArrayList<>();
 
     @Option(names = "--tag", paramLabel = "T", description = "Only scenarios with this tag.")

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 
 /** Tells from the declared keys where a misplaced key belongs, and what a value of the wrong shape should look like. */
 public final class KeyAdvice {
+    private static final int EXAMPLES = 8;
+
     /** With more places than these, naming one would be a guess. */
     private static final int MOST_PLACES = 2;
 
@@ -173,6 +175,7 @@ public final class KeyAdvice {
                         : system.name() + " has settings such as "
                                 + Stream.of("options", "settings")
                                         .flatMap(part -> Tree.keysOf(system.part(part)).stream())
+                                        .limit(EXAMPLES)
                                         .toList()
                                 + Stream.of(ConsistencyKeys.READS, ConsistencyKeys.WRITES)
                                         .filter(kind -> !system.levels(kind).isEmpty())

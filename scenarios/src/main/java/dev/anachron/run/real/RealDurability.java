@@ -4,7 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.observed.ObservedLosses;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -26,7 +26,7 @@ record RealDurability(Verdict verdict, double lostWrites) {
                 .lost()
                 .forEach(missing -> lost.add(missing.write()));
         long acknowledged = run.history().operations().stream()
-                .filter(Durability::isBinding)
+                .filter(BindingWrites::isBinding)
                 .count();
         if (!lost.isEmpty()) {
             Operation first = lost.get(0);

@@ -2,7 +2,7 @@ package dev.anachron.run.real;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
@@ -125,9 +125,8 @@ public record RealVariant(
 
     private RunSample sample(Run simulated) {
         Dossier dossier = new Dossier(simulated.history(), simulated.trace());
-        Optional<List<Operation>> lostWrites = Durability.isKnown(dossier)
-                ? Optional.of(Durability.lost(dossier))
-                : Optional.empty();
+        Optional<List<Operation>> lostWrites =
+                Losses.areKnown(dossier) ? Optional.of(Losses.writes(dossier)) : Optional.empty();
         return new Sampling(variant.name(), variant.setup(), simulated, lostWrites)
                 .sample(plan(simulated, simulated.seed()).isLockstep());
     }

@@ -120,8 +120,6 @@ class TerminalTest {
                         "Does two-phase commit keep its locks?",
                         "Oracle has one primary.",
                         List.of("2pc")));
-        assertThat(CatalogueSearch.find(query, all))
-                .extracting(Heading::name)
-                .containsExactly(name);
+        assertThat(CatalogueSearch.find(query, all)).extracting(Heading::name).startsWith(name);
     }
 }

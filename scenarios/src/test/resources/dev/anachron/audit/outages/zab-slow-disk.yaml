@@ -1,4 +1,5 @@
 name: zab-slow-disk
+seed: 6
 duration: 4s
 cluster: { protocol: zab, nodes: 3 }
 clients: [ { name: a, workload: register, rate: 20/s } ]

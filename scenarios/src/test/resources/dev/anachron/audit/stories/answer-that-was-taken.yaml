@@ -1,8 +1,9 @@
-name: answer-that-was-taken
-seed: 768971
-duration: 3000ms
-cluster: {protocol: primary-backup, nodes: 3, settings: {}}
-network: {latency: 7ms}
-clients: [{name: uma, workload: {register: {reads: 0%}}, rate: 19/s, from: 620ms}, {name: vic, workload: {register: {reads: 100%}}, rate: 17/s, from: 740ms, consistency: eventual, sees: [n2]}]
-nemesis: {from: 980ms, havoc: 1500ms, kinds: [crash, delay], survivors: one, every: 330ms}
-expect: {staleness.max: "< 120ms"}
+duration: 3s
+cluster: { protocol: primary-backup, nodes: 3, settings: { replication: async } }
+network: { latency: 7ms }
+clients: [{ name: uma }, { name: vic, consistency: eventual, sees: [n2], retry: 100ms }]
+faults: [{ at: 2s, for: 500ms, delay: { by: 180ms, from: [n1, n2], to: [n2, vic] } }]
+script:
+  - { at: 2100ms, client: uma, write: { x: 1 } }
+  - { at: 2149ms, client: vic, read: x }
+expect: { staleness.max: "< 1ms" }

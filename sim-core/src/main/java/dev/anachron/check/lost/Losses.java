@@ -8,17 +8,14 @@ import dev.anachron.check.Operations;
 import dev.anachron.check.Violation;
 import dev.anachron.check.Violation.LostWrite;
 import dev.anachron.check.Violation.LostWrite.Proof;
-import dev.anachron.check.WrongAnswers;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.ProvenLosses;
 import dev.anachron.check.observed.FullReplication;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +25,22 @@ import java.util.stream.Stream;
 public final class Losses {
     private static final Question<List<LostWrite>> QUESTION = Losses::find;
 
+    private static final Question<List<Operation>> WRITES = run -> forGood(run)
+            .map(LostWrite::write)
+            .sorted(Comparator.comparingInt(Operation::id))
+            .toList();
+
     private Losses() {}
+
+    /** The acknowledged writes that were lost for good, in the order of invocation. */
+    public static List<Operation> writes(Dossier run) {
+        return run.answer(WRITES);
+    }
+
+    /** Whether facts or reads show how many writes were lost. */
+    public static boolean areKnown(Dossier run) {
+        return !writes(run).isEmpty() || ProvenLosses.areComplete(run);
+    }
 
     private static List<LostWrite> find(Dossier run) {
         if (run.parts().size() > 1 && !IsolationChecker.judges(run.history())) {
@@ -36,7 +48,7 @@ public final class Losses {
                     .flatMap(part -> part.answer(QUESTION).stream())
                     .toList();
         }
-        List<LostWrite> all = new ArrayList<>(Durability.proven(run));
+        List<LostWrite> all = new ArrayList<>(ProvenLosses.of(run));
         for (LastRead last : LastRead.of(run)) {
             last.lacked()
                     .filter(write -> !wasOnlyLate(write, last, run))
@@ -50,7 +62,7 @@ public final class Losses {
         if (run.clientsOnly()
                 || last.isCounter()
                 || run.history().isFinal(last.read())
-                || Durability.proven(run).stream()
+                || ProvenLosses.of(run).stream()
                         .anyMatch(loss -> loss.write().id() == write.id())) {
             return false;
         }
@@ -81,44 +93,11 @@ public final class Losses {
     public static boolean onlyUnspread(Dossier run) {
         return !run.clientsOnly()
                 && Stream.concat(ofItems(run), ofAdditions(run)).findAny().isPresent()
-                && Durability.lost(run).isEmpty()
-                && Durability.isKnown(run);
+                && writes(run).isEmpty()
+                && areKnown(run);
     }
 
     public static Violation first(Stream<LostWrite> losses) {
         return losses.<Violation>map(loss -> loss).findFirst().orElse(Violation.Plain.NONE);
-    }
-
-    /** The first object's loss for good; or else its last read, which was then only stale. */
-    public static Violation example(Stream<LostWrite> lacked, Dossier run) {
-        return lacked.findFirst()
-                .map(one -> forGood(run)
-                        .filter(loss -> loss.write()
-                                .command()
-                                .key()
-                                .equals(one.write().command().key()))
-                        .<Violation>map(loss -> loss)
-                        .findFirst()
-                        .orElseGet(
-                                () -> besideOtherReplicas(Objects.requireNonNull(one.read()), run)))
-                .orElse(Violation.Plain.NONE);
-    }
-
-    private static Violation besideOtherReplicas(Operation read, Dossier run) {
-        Map<String, Operation> latest = new TreeMap<>();
-        run.history()
-                .reads()
-                .filter(one -> one.command().key().equals(read.command().key())
-                        && !Objects.equals(one.servedBy(), read.servedBy()))
-                .forEach(one -> latest.put(String.valueOf(one.servedBy()), one));
-        Violation.WrongAnswer stale = WrongAnswers.of(read, List.of(read), run.part(read));
-        return new Violation.WrongAnswer(
-                read,
-                stale.missed(),
-                stale.sinceNanos(),
-                null,
-                false,
-                stale.item(),
-                List.copyOf(latest.values()));
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
 import dev.anachron.check.lost.LastRead;
+import dev.anachron.check.lost.LossExample;
 import dev.anachron.check.lost.Losses;
 
 /** The acknowledged additions that are missing in counters at the end. */
@@ -22,6 +23,6 @@ public final class LostAdditions extends AbstractMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Losses.example(Losses.ofAdditions(run), run);
+        return LossExample.of(Losses.ofAdditions(run), run);
     }
 }

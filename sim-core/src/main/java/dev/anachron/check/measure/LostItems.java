@@ -4,6 +4,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
 import dev.anachron.check.lost.LastRead;
+import dev.anachron.check.lost.LossExample;
 import dev.anachron.check.lost.Losses;
 
 /** The acknowledged items that are missing in carts at the end. */
@@ -27,6 +28,6 @@ public final class LostItems extends AbstractMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Losses.example(Losses.ofItems(run), run);
+        return LossExample.of(Losses.ofItems(run), run);
     }
 }

@@ -18,7 +18,7 @@ public final class LostWrites extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
 
-        return Durability.isKnown(run) ? Durability.lost(run).size() : Double.NaN;
+        return Losses.areKnown(run) ? Losses.writes(run).size() : Double.NaN;
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.order.ByVersion;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
@@ -103,7 +103,7 @@ public final class CommitTimes {
         this.order = WriteOrder.of(part);
         this.eras = order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part);
         if (!eras.stream().flatMap(era -> era.byKey().values().stream()).allMatch(Line::inOrder)) {
-            Durability.binding(part).forEach(write -> acknowledgedVersions.add(write.version()));
+            BindingWrites.of(part).forEach(write -> acknowledgedVersions.add(write.version()));
         }
         if (order.leaderless() && !part.timeline().stops().isEmpty()) {
             for (Noted noted : part.trace().events().noted(Fact.Written.class)) {
@@ -216,7 +216,7 @@ public final class CommitTimes {
                 }
             }
         }
-        for (Operation write : Durability.binding(part)) {
+        for (Operation write : BindingWrites.of(part)) {
             if (write.version().equals(Version.NONE)
                     || (!cuts.isEmpty() && cuts.stream().anyMatch(cut -> cut.removes(write)))) {
                 continue;

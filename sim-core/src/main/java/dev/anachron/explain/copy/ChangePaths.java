@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Change;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
@@ -172,7 +172,7 @@ final class ChangePaths {
         if (server == null || !losses.applies()) {
             return false;
         }
-        boolean dropped = concerned.test(server) || Durability.lost(story.part).contains(told);
+        boolean dropped = concerned.test(server) || Losses.writes(story.part).contains(told);
         return (dropped && losses.tellUnsaved(told, untilNanos))
                 || losses.tellMerge(
                         told.command().key(),

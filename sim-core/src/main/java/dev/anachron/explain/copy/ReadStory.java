@@ -9,7 +9,7 @@ import dev.anachron.check.Change;
 import dev.anachron.check.Operations;
 import dev.anachron.check.Violation.WrongAnswer;
 import dev.anachron.check.WrongAnswers;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Copy;
@@ -296,7 +296,7 @@ public final class ReadStory {
         boolean hadIt = asked.isEmpty()
                 ? paths.copies.holders().contains(server)
                 : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
-        if (hadIt || (told != null && Durability.lost(story.part).contains(told))) {
+        if (hadIt || (told != null && Losses.writes(story.part).contains(told))) {
             paths.tellEarlierWinner();
         }
         paths.tellOlder(

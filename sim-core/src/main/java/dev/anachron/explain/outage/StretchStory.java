@@ -155,7 +155,12 @@ record StretchStory(StoryBuilder story, NodeId client, Interval time) {
         if (operation.ok() && own.nanos() == operation.latencyNanos()) {
             OutageStory.timeSpent(operation, story.part).ifPresent(claims::add);
         }
-        RollCall asked = asked(new Interval(operation.invokedNanos(), own.toNanos()));
+        RollCall asked = asked(own);
+        long earlierNanos = own.fromNanos() - operation.invokedNanos();
+        // A short stretch before this one is not told, and with it the first attempt would be lost.
+        if (earlierNanos > 0 && (!asked.hasObstacle() || 4 * earlierNanos < own.nanos())) {
+            asked = asked(new Interval(operation.invokedNanos(), own.toNanos()));
+        }
         // A node that has sent its answer, or has not got to the request yet, waits for nothing.
         List<NodeId> done = asked.peers().stream()
                 .filter(peer -> peer.fate() == Fate.ANSWER_LOST

@@ -3,7 +3,7 @@ package dev.anachron.explain.transaction;
 import dev.anachron.base.Action;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.explain.Claim;
@@ -55,7 +55,7 @@ public final class TransactionStory {
         }
         long sinceNanos =
                 involved.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
-        boolean lost = blamed.stream().anyMatch(Durability.lost(run)::contains);
+        boolean lost = blamed.stream().anyMatch(Losses.writes(run)::contains);
         return story.end(
                 sinceNanos,
                 lost ? run.trace().events().endNanos() : story.latestNanos(sinceNanos),

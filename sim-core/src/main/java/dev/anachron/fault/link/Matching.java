@@ -30,8 +30,6 @@ record Matching(
         Set<NodeId> senders,
         Set<NodeId> receivers) {
     /** Stories shorten lists of more parties, if their names follow each other without commas. */
-    private static final int LISTED_AT_MOST = 8;
-
     static Matching of(Filter filter, World world) {
         List<NodeId> from = Targets.resolve(world, filter.from());
         List<NodeId> to = Targets.resolve(world, filter.to());
@@ -135,8 +133,6 @@ record Matching(
     }
 
     private static String listed(List<NodeId> parties) {
-        return parties.isEmpty() || parties.size() > LISTED_AT_MOST
-                ? Targets.text(parties)
-                : NodeId.list(parties);
+        return parties.isEmpty() ? Targets.text(parties) : FaultWords.parties(parties);
     }
 }

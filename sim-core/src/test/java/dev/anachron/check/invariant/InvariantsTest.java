@@ -9,6 +9,7 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.history.History;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
@@ -172,7 +173,7 @@ class InvariantsTest {
                 c1 cas x=1/2 → false [10,19] v7@1
                 c1 read x → nil [20,29] v7@1
                 """);
-        assertThat(Durability.lost(new Dossier(history, TraceText.parse("5 n1 apply 1@1 noop"))))
+        assertThat(Losses.writes(new Dossier(history, TraceText.parse("5 n1 apply 1@1 noop"))))
                 .isEmpty();
     }
 }

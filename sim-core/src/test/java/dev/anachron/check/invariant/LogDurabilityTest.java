@@ -8,6 +8,7 @@ import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.history.History;
 import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.Trace;
@@ -173,7 +174,7 @@ class LogDurabilityTest {
                 45 n1 apply 5@1 write x=5
                 55 n2 apply 2@2 write x=7
                 """);
-        assertThat(Durability.lost(new Dossier(history, fork)))
+        assertThat(Losses.writes(new Dossier(history, fork)))
                 .isEqualTo(history.operations().subList(1, 5));
         Verdict verdict = new Durability().check(new Dossier(history, fork));
         assertThat(verdict.reason())

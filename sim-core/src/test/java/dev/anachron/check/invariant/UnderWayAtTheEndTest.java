@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.client.ReadPolicies;
@@ -50,7 +51,7 @@ class UnderWayAtTheEndTest {
             List<Operation> done =
                     run.history().operations().stream().filter(Operation::ok).toList();
             underWay += isApplied(done.get(done.size() - 1), run) ? 0 : 1;
-            assertThat(Durability.lost(new Dossier(run.history(), run.trace())))
+            assertThat(Losses.writes(new Dossier(run.history(), run.trace())))
                     .as("seed %s", seed)
                     .isEmpty();
         }

@@ -183,7 +183,8 @@ final class NodeMoments {
                 : message.sentNanos();
         moments.add(new Moment(message.sentNanos(), endNanos, Weight.MESSAGE, caption, ""));
         if (slow && !first.fate().isEmpty()) {
-            String arrival = to + " gets it after " + FaultLabels.span(message.nanos());
+            String arrival = to + " gets the " + first.name() + " after "
+                    + FaultLabels.span(message.nanos());
             moments.add(new Moment(
                     message.endedNanos(),
                     message.endedNanos(),

@@ -41,10 +41,12 @@ final class SweepAxes {
         if (!suitsLogarithm(factor)) {
             return results.scale();
         }
+        return quantity.unit().equals("%") || growsByRatio(factor) ? Scale.LOG : results.scale();
+    }
+
+    private static boolean growsByRatio(Factor factor) {
         DoubleSummaryStatistics steps = gaps(sorted(factor), Scale.LOG);
-        return quantity.unit().equals("%") || steps.getMax() < EVEN_RATIO * steps.getMin()
-                ? Scale.LOG
-                : results.scale();
+        return steps.getMax() < EVEN_RATIO * steps.getMin();
     }
 
     /** The values have ticks of their own, if there is room for these. */
@@ -111,7 +113,7 @@ final class SweepAxes {
     /** A proportional result is a straight line only if both axes are logarithmic, or neither. So the setting's axis takes this scale. */
     static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
         return suitsLogarithm(factor)
-                ? of(quantity, estimates, VERY_WIDE_RATIO)
+                ? of(quantity, estimates, growsByRatio(factor) ? LOG_RATIO / 2 : VERY_WIDE_RATIO)
                 : linear(quantity, estimates);
     }
 

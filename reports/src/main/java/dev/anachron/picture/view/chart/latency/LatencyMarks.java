@@ -4,7 +4,7 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
@@ -132,7 +132,7 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
         return Findings.number(judged, "lost-writes") > 0
                 ? names.stream()
                         .map(run.load().measuring()::clients)
-                        .flatMap(clients -> Durability.lost(run).stream()
+                        .flatMap(clients -> Losses.writes(run).stream()
                                 .filter(one -> clients.test(one.client())))
                         .toList()
                 : List.of();

@@ -1,0 +1,35 @@
+package dev.anachron.report;
+
+import dev.anachron.client.ClientSettings;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Setup;
+
+import java.util.stream.Stream;
+
+/** What the clients and the question of a variant mean for its table. */
+public final class OfferedLoad {
+    private OfferedLoad() {}
+
+    /** Whether a client with a rate waits for each answer. */
+    public static boolean hasClosedClients(Judged judged) {
+        return judged.variant().setup().clients().stream()
+                .map(Setup.ClientPlan::settings)
+                .anyMatch(one -> one.pace() instanceof ClientSettings.Pace.Rate
+                        && !one.insistence().open());
+    }
+
+    /** A share of the time says little about a few scripted steps, so it is shown only to those who ask for it. */
+    public static boolean showsAvailability(Judged judged) {
+        Setup setup = judged.variant().setup();
+        return !Steps.isShort(setup)
+                || setup.clients().stream().anyMatch(one -> one.workload() != null)
+                || asked(judged).anyMatch("availability"::equals);
+    }
+
+    /** The measures and promises that the question or an expectation names. */
+    static Stream<String> asked(Judged judged) {
+        return Stream.concat(
+                Stream.of(judged.variant().setup().measuring().about()),
+                judged.variant().expectations().stream().map(Expectation::subject));
+    }
+}

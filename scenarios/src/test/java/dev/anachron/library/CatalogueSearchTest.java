@@ -1,0 +1,45 @@
+package dev.anachron.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.load.Heading;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Readers of a course text search with its words. */
+@Tag("slow")
+class CatalogueSearchTest {
+    private static final List<Heading> ALL = new Library().headings();
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        Monotonic Read Violation         | monotonic-reads
+        Stale Read from Dethroned Leader | dethroned-t0-t5
+        fencing tokens                   | fencing-33-34
+        FLP impossibility                | flp
+        sloppy quorums                   | sloppy-quorum
+        Byzantine generals               | generals
+        livelock                         | duelling-proposers
+        """)
+    void theIntendedScenarioComesFirst(String query, String name) {
+        assertThat(CatalogueSearch.find(query, ALL))
+                .first()
+                .extracting(Heading::name)
+                .isEqualTo(name);
+    }
+
+    @Test
+    void everyScenarioWithAllWordsIsListed() {
+        assertThat(CatalogueSearch.find("raft", ALL))
+                .containsAll(
+                        ALL.stream().filter(one -> one.tags().contains("raft")).toList());
+    }
+
+    @Test
+    void anUnknownWordFindsNothing() {
+        assertThat(CatalogueSearch.find("xylophone", ALL)).isEmpty();
+    }
+}

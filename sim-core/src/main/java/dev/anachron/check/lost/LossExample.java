@@ -1,0 +1,51 @@
+package dev.anachron.check.lost;
+
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
+import dev.anachron.check.Violation.LostWrite;
+import dev.anachron.check.WrongAnswers;
+import dev.anachron.history.Operation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Chooses the violation that the story of a count of losses tells. */
+public final class LossExample {
+    private LossExample() {}
+
+    /** The first object's loss for good; or else its last read, which was then only stale. */
+    public static Violation of(Stream<LostWrite> lacked, Dossier run) {
+        return lacked.findFirst()
+                .map(one -> Losses.forGood(run)
+                        .filter(loss -> loss.write()
+                                .command()
+                                .key()
+                                .equals(one.write().command().key()))
+                        .<Violation>map(loss -> loss)
+                        .findFirst()
+                        .orElseGet(
+                                () -> besideOtherReplicas(Objects.requireNonNull(one.read()), run)))
+                .orElse(Violation.Plain.NONE);
+    }
+
+    private static Violation besideOtherReplicas(Operation read, Dossier run) {
+        Map<String, Operation> latest = new TreeMap<>();
+        run.history()
+                .reads()
+                .filter(one -> one.command().key().equals(read.command().key())
+                        && !Objects.equals(one.servedBy(), read.servedBy()))
+                .forEach(one -> latest.put(String.valueOf(one.servedBy()), one));
+        Violation.WrongAnswer stale = WrongAnswers.of(read, List.of(read), run.part(read));
+        return new Violation.WrongAnswer(
+                read,
+                stale.missed(),
+                stale.sinceNanos(),
+                null,
+                false,
+                stale.item(),
+                List.copyOf(latest.values()));
+    }
+}
