@@ -117,9 +117,14 @@ final class RequestTable {
 
     private List<Cell> row(Judged judged, GroupNumbers group, RequestAccount requests) {
         Quantiles sent = requests.sent();
-        List<Cell> latencies = latencies(requests).stream()
-                .map(one -> Cell.of(one.map(LatencyRange::text).orElse("")))
-                .toList();
+        List<Cell> latencies = new ArrayList<>();
+        Optional<LatencyRange> lower = Optional.empty();
+        for (Optional<LatencyRange> range : latencies(requests)) {
+            Optional<LatencyRange> before = lower;
+            latencies.add(Cell.of(range.map(one -> before.map(one::textAfter).orElseGet(one::text))
+                    .orElse("")));
+            lower = range.filter(LatencyRange::isWide).or(() -> before);
+        }
         boolean stale = group.staleShare().value() > 0;
         boolean reads = requests.kind() == OperationKind.READ
                 ? !group.staleShare().isAbsent()

@@ -1,5 +1,6 @@
 package dev.anachron.answer;
 
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
@@ -43,7 +44,11 @@ record TableFacts(Report report) {
     Stream<String> staleReads() {
         Optional<Judged> worst = greatest("stale-reads");
         if (worst.isPresent()) {
-            return Stream.of(sentence(worst.get(), ResultSentences.staleReads(worst.get())));
+            String allowed = Harm.isKept(worst.get(), BrokenPromises.LINEARIZABLE)
+                    ? ", though within what linearizability allows"
+                    : "";
+            return Stream.of(
+                    sentence(worst.get(), ResultSentences.staleReads(worst.get()) + allowed));
         }
         boolean judged = report.variants().stream()
                 .anyMatch(one -> Findings.number(one, "stale-reads") == 0

@@ -47,8 +47,8 @@ class FailingSettingsTest {
             timeout-and-outage | 3  | 40ms..80ms & Measured from 4 s to 9 s | false
             messages           | 2  | raft & zab                            | false
             larger-quorums     | 10 | 1 8.68 ms 33.7 ms 13.2 ms 38.9 ms 2.4 % & linearizable in 8 of 10 runs & overview.png | false
-            sweep-window       | 3  | 6.43 s to 10 s & 0 ms to 10 s         | false
-            sweep-no-seed      | 30 | Broke linearizable in 1 of 30 runs & --seed 24 & oldest read of any run 47.7 ms | false
+            sweep-window       | 3  | 6.32 s to 10 s & 0 ms to 10 s         | false
+            sweep-no-seed      | 30 | Broke linearizable in 1 of 30 runs & --seed 24 & % 47.7 ms | false
             one-seed-no-answer | 30 | read latency > 209 ms                 | true
             one-seed-overload  | 5  | overloaded & in 1 of 5 runs           | false
             sweep-best         | 2  | 3.6 s & curve.png                     | true

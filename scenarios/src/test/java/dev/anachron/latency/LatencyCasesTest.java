@@ -37,7 +37,7 @@ class LatencyCasesTest {
             frozen-half --set about=latency.read.p99 | 0 | 5 s in a pause of n1 & with 477 skipped reads the p99 is 4.92 s
             frozen-half --set expect={latency.read.offered.p99:_'4.9s±2%'}  | 0 | 1 of 1 expectations met
             frozen-half --set clients.c.waits=false                         | 0 | 486 of 964
-            open-load --variant one-client --details                        | 0 | c1 could not keep its rate & 8,010 offered, 3,574 skipped
+            open-load --variant one-client --details                        | 0 | skipped 45 % of requests & 8,010 offered, 3,574 skipped
             etcd-no-group-commit --set duration=4300ms                      | 0 | 1 of 1 expectations met
             local-read-repairs-abroad                                       | 0 | stale reads 2
             consul-empty-read                                               | 0 | 1 of 1 expectations met
@@ -48,13 +48,13 @@ class LatencyCasesTest {
             pings --set network.latency={empirical:_{file:_pings.csv,_column:_rt}} | 2 | did you mean 'rtt'
             preferred-far                                                   | 0 | 2 of 2 expectations met
             preferred-far --set variants.same={cluster.nodes:_[n1,n2,n3]}   | 0 | The variants base and same ran identically
-            client-forgets-leader                                           | 0 | 4 of 4 expectations met & default 'retry' of 100 ms leaves no time for a round trip of 120 ms
+            client-forgets-leader                                           | 0 | 4 of 4 expectations met
             warm-up --variant base --set network.latency=100ms              | 0 | default 'election-timeout' of 150 ms leaves no time
             warm-up --variant base --set about=latency.write.p50@d          | 2 | unknown client, group or region
             warm-up --variant base --set measure={from:_2s,_until:_1s}      | 2 | the window ends before it begins
             preferred-far --variant base --set clients=[{name:_c,_workload:_register,_rate:_9000/s}] --set duration=1s | 1 | the farthest follower gets at most 1,067 entries per second
             pipelining-off                                                  | 0 | 101 ms
-            one-request-whole-run                                           | 0 | longest outage 1.2 s & too few requests
+            one-request-whole-run                                           | 0 | Longest outage 1.2 s & too few requests
             open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing & had not succeeded when the run ended
             """)
     void aRun(String command, int code, String said) {

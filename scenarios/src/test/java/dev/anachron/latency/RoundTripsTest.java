@@ -126,7 +126,9 @@ class RoundTripsTest {
         clients: [ { name: c, workload: register, think: 1ms, timeout: 5s } ]
         faults: [ { at: 0s, for: 3s, crash: n3 } ]
         """.formatted(cluster, 500 * tripMillis)).run(seed);
-            assertThat(run.dossier().history().reads().map(Operation::servedBy))
+            assertThat(run.dossier().history().operations().stream()
+                            .filter(Operation::ok)
+                            .map(Operation::servedBy))
                     .last()
                     .hasToString("n3");
         }

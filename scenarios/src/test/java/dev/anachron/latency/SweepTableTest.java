@@ -81,8 +81,12 @@ class SweepTableTest {
         for (String fact : facts(RunTable.of(report, false))) {
             if (fact.matches(
                     "broke .*|(availability|longest outage|lost writes|leader changes) (?!0$).*")) {
+                // A sweep orders the promises of all its runs by their gravity.
+                List<String> words =
+                        List.of(fact.replaceAll(" \\(.*?\\)", "").split("(?<=^broke) |, ", -1));
                 assertThat(facts(swept))
-                        .anyMatch(one -> one.contains(fact.replaceFirst(" \\(.*", "")));
+                        .as(fact)
+                        .anyMatch(one -> words.stream().allMatch(one::contains));
             }
         }
         for (String clients : summary.tallies().get(0).clients()) {

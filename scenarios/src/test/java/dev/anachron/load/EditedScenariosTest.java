@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A student's first edit is to delete the faults. */
@@ -52,6 +53,23 @@ class EditedScenariosTest {
                 .endsWith("this knob is left out: the scenario has no 'faults'");
         assertThat(ScenarioLoader.knobs(new Source("edited.yaml", edited), Overrides.NONE))
                 .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        path: faults.1.fro, range: 1s..5s                    | 'faults.1' has no 'fro'; did you mean 'for'?
+        path: faults.2.for, range: 1s..5s                    | 'faults' has no '2'
+        path: faults.1.for, range: 1..8                      | which has another unit than the range
+        path: faults.1.at, range: 1s..20s                    | does not take faults.1.at = 20s
+        path: cluster.settings.reads, choices: [local, lesae] | did you mean 'lease'?
+        """)
+    void theAuthorLearnsWhyAKnobIsLeftOut(String knob, String reason) throws Exception {
+        String edited = text("dethroned-leader")
+                .replace("knobs:\n", "knobs:\n  - { label: Mine, " + knob + " }\n");
+        assertThat(load(edited).notices())
+                .singleElement()
+                .asString()
+                .contains("this knob is left out", reason);
     }
 
     @Test

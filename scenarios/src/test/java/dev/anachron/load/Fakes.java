@@ -47,6 +47,7 @@ final class Fakes {
                     Setting.flag("pre-vote", "false", ""),
                     Setting.flag("preferred-starts", "false", ""),
                     Setting.flag("tell-commit", "false", ""),
+                    Setting.flag("read-after-contact", "false", ""),
                     Setting.share("late-commits", "0%", ""),
                     Setting.names("bugs", List.of("commit-old-term", "forget-vote"), "")));
 

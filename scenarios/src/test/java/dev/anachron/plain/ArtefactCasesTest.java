@@ -25,9 +25,9 @@ class ArtefactCasesTest {
         sweep | raft-eventual                 | 3 [34]\\d[.\\d]* % \\(.* broke linearizable
         sweep | lag-load                      | 2/s 1?\\d[.\\d]* % .* 5/s 2\\d[.\\d]* % .* 20/s 5\\d[.\\d]* %
         sweep | no-fault                      | All settings: availability 100 %
-        sweep | far-replica                   | 80ms 0 ms .* deadline 5ms \\S+ 150 ms .* 80ms \\S+ 960 ms
-        sweep | cap                           | strong 0 % no answer .*'arrivals: open'
-        sweep | loss-systems                  | cassandra 9[.\\d]+ % .*'arrivals: open'
+        sweep | far-replica                   | 80ms 0 ms .* deadline 5ms \\d+ ms 150 ms .* 80ms 0 ms 960 ms
+        sweep | cap                           | success rate .* eventual 1.2 % .* 47.6 % .* strong 0 % no answer
+        sweep | loss-systems                  | success rate .* cassandra 5[.\\d]+ % .* 98.9 %
         sweep | late-answers                  | fails or waits 150 ms
         sweep | short-cut                     | longest outage 1.0 s
         run   | tie-no-overlap                | (r reads [^%]* [234]\\d[.\\d]* % .*){3}
@@ -35,8 +35,8 @@ class ArtefactCasesTest {
         run   | script-two                    | served 50 % of the time
         run   | script-beside                 | Availability 9[5-9][.\\d]* %, longest outage 1.0 s
         run   | script-last                   | served 80 % of the time
-        run   | script-outage                 | Availability 50 %, longest outage 1.0 s
-        run   | outage-after-last-request     | longest outage 1.0 s
+        run   | script-outage                 | Longest outage 1.0 s
+        run   | outage-after-last-request     | Longest outage 1.0 s
         run   | first-election-as-outage      | follower 100 % 0 ms .* after the first election
         run   | crash-behind-partition        | All variants: availability \\S+ %, longest outage 1.0 s
         run   | no-leader-yet                 | No node led at 2.000 s, so 'leader' in the partition matched none

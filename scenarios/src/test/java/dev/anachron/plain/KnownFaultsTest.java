@@ -35,8 +35,9 @@ class KnownFaultsTest {
             gc-on-leader       | base      | faults.1.gc.retarget=true | elections             | 13    | 13
             gc-on-leader       | base      | seed=1                    | elections             | 2     | 2
             open-client-outage | open      | seed=1                    | unavailable-for       | 195   | 210
-            distant-start      | zookeeper | seed=1                    | availability          | 1     | 1
-            distant-start      | zookeeper | seed=1                    | latency.read.sent.p99 | 2     | 3
+            distant-start      | zookeeper | seed=1                    | unavailable-for       | 0     | 100
+            distant-start      | zk-later  | seed=1                    | availability          | 1     | 1
+            distant-start      | zk-later  | seed=1                    | latency.read.sent.p99 | 2     | 3
             ring-of-seven      | seven     | seed=1                    | availability          | 1     | 1
             ring-of-seven      | seven     | cluster.nodes=6           | availability          | 1     | 1
             roaming-crash      | base      | seed=1                    | availability          | 1     | 1

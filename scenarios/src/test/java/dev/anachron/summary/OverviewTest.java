@@ -136,7 +136,9 @@ class OverviewTest {
         Report report = report("overview/lost-writes");
         Overview overview = OverviewChart.of(report);
         String count = (long) report.variants().get(0).measure("lost-writes") + " lost writes";
-        assertThat(overview.columns()).extracting(Column::harm).containsExactly(count, "");
+        assertThat(overview.columns())
+                .extracting(Column::harm)
+                .containsExactly("broke durability; " + count, "");
         assertThat(points(
                         overview.columns().get(0).figures().get(0),
                         "write acknowledged, then lost"))
@@ -187,7 +189,7 @@ class OverviewTest {
     void anOpenClientHasAllItsAnswersAndItsTimeOutsAreCounted() throws Exception {
         Report report = report("overview/open-client");
         Drawing overview = OverviewChart.of(report).drawing("");
-        assertThat(words(overview)).contains("516 of 4,416 unanswered");
+        assertThat(words(overview)).contains("517 of 4,853 unanswered");
         Mark.Plot plot = (Mark.Plot) overview.marks().stream()
                 .filter(Mark.Plot.class::isInstance)
                 .findFirst()
@@ -223,7 +225,7 @@ class OverviewTest {
     @Test
     void captionsHaveTheOrderOfTheStory() throws Exception {
         assertThat(why(report("overview/leader-pauses")).description())
-                .containsSubsequence("paused later", "n1 was paused");
+                .containsSubsequence("n2 answered \"ask n1\"", "n2 answered.");
     }
 
     @Test

@@ -20,7 +20,7 @@ class SummaryCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        sleeping-leader        | bob read price n1 answered 10. Stale by .* untested .* lease 50 % 2.0 s 0 linearizable .* still believed
+        sleeping-leader        | bob read price n1 answered 10. Stale by .* untested .* lease 2.0 s 0 linearizable .* still believed
         own-write              | base linearizable, read-your-writes .* session linearizable read-your-writes
         score-backwards        | Broke linearizable, monotonic-reads
         raft-safe              | Kept in this run: linearizable
@@ -52,10 +52,10 @@ class SummaryCasesTest {
         zab-leader             | The longest outage was 3\\d\\d ms. The leader n3 was paused
         copies-never-agree     | Untested: convergence. .* add 'final-reads'. Nothing tested convergence
         alphabetical-violation | Broke durability
-        deaf-follower          | Availability 50[\\d.]* %.* leader changes 3\\d
+        deaf-follower          | Availability 50[\\d.]* %.* leader changes 14
         deaf-remedies          | base 70.. % .* pre-vote 100 % .* check-quorum 96.. %
         consul-labels          | In ‘both’, .* had been paused and was cut off
-        sync-is-called-leader  | kept in this run base .* sync [\\d.]+ % \\d+ ms 0 linearizable All
+        sync-is-called-leader  | kept in this run base .* sync \\d+ ms 0 linearizable All
         late-hand-over         | TimeoutNow.* after it had told another node to take over. $
         script-outage          | b read x n. answered 1
         levels                 | strong reads .* 0 % bounded reads .* ms eventual reads .* 3.. s

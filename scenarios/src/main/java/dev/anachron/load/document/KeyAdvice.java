@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Tells from the declared keys where a misplaced key belongs, and what a value of the wrong shape should look like. */
 public final class KeyAdvice {
-    private static final int EXAMPLES = 8;
+    private static final int EXAMPLES = 9;
 
     /** With more places than these, naming one would be a guess. */
     private static final int MOST_PLACES = 2;

@@ -17,9 +17,17 @@ public record LatencyRange(Sample sent, Sample due) {
 
     /** {@code 8.2 ms} or {@code > 300 ms} if it is narrow; otherwise {@code 4–404 ms}, or with a lower bound {@code 2 ms–1+ s}. */
     public String text() {
-        if (!isWide()) {
-            return sent.shortText();
-        }
+        return isWide() ? bothEnds() : sent.shortText();
+    }
+
+    /** The text in a row with a lower percentile, whose range must not reach beyond this number. */
+    public String textAfter(LatencyRange lower) {
+        return lower.isWide() && lower.due.nanos() > sent.nanos() && !sent.over()
+                ? bothEnds()
+                : text();
+    }
+
+    private String bothEnds() {
         return number(sent)
                 + (unit(sent).equals(unit(due)) ? "" : unit(sent))
                 + "–" + number(due) + (sent.over() || due.over() ? "+" : "") + unit(due);
