@@ -135,6 +135,7 @@ class GoodScenarioTest {
                         List.of()))
                 .with("preferred-starts", false)
                 .with("tell-commit", false)
+                .with("read-after-contact", false)
                 .with("late-commits", 0.0);
     }
 

@@ -222,7 +222,7 @@ public final class KnobsReader {
         return found;
     }
 
-    /** Whoever edits the set-up should not have to mend the knobs, too. */
+    /** A user who edits the set-up should not have to mend the knobs, too. */
     private void leaveOut(Place place, String reason) {
         problems.notice(place, "this knob is left out: " + reason);
     }
