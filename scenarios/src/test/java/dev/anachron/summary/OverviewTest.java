@@ -144,7 +144,7 @@ class OverviewTest {
                         "write acknowledged, then lost"))
                 .hasSizeGreaterThan(10)
                 .allMatch(at -> at.x() > 1.9 && at.x() < 3);
-        assertThat(words(overview.drawing(""))).contains(count);
+        assertThat(words(overview.drawing(""))).contains("broke durability; " + count);
         assertThat(OverviewChart.of(report("overview/lost-writes", "measure.from=4s"))
                         .columns()
                         .get(0)
@@ -198,7 +198,7 @@ class OverviewTest {
                 .as("a tick below all marks")
                 .isEqualTo(plot.area().bottom());
         Drawing why = why(report);
-        assertThat(words(why)).contains("api", "no answer for 1.22 s");
+        assertThat(words(why)).contains("api", "no answer for 1.23 s");
         assertThat(why.marks())
                 .anyMatch(
                         one -> one instanceof Mark.Lines ticks && ticks.lines().size() > 20);

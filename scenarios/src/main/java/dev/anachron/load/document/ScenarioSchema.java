@@ -162,8 +162,8 @@ public final class ScenarioSchema {
             measures.add(new Key(measure.name(), measure.summary()));
         }
         JsonObject schema = JsonSchema.of(Syntax.keys(others, measures));
-        // The name of this measure has any duration in it: fresh-at.25ms.
-        schema.putObject("patternProperties").putObject("^fresh-at\\.\\d");
+        // These names have any duration or client in them: fresh-at.25ms, latency.write.max@ben.
+        schema.putObject("patternProperties").putObject("^fresh-at\\.\\d|@");
         return schema;
     }
 

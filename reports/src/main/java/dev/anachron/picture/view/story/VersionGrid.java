@@ -46,8 +46,8 @@ final class VersionGrid {
     VersionGrid(List<VersionRow> rows, List<NodeId> nodes, double width) {
         this.rows = rows;
         this.nodes = nodes;
-        // The cells come first: a caption can take another line.
-        this.left = Math.max(400, Math.min(580, width - 110 * nodes.size()));
+        // Captions give way to the cells, as far as three lines allow.
+        this.left = Math.max(470, Math.min(580, width - 110 * nodes.size()));
         this.column = (width - left) / nodes.size();
     }
 

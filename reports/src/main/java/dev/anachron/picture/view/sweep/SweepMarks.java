@@ -74,7 +74,7 @@ final class SweepMarks {
                                 atLeast ? inLegend(Shape.TRIANGLE, "lower bound") : usual,
                                 some.stream()
                                         .map(one -> Series.Point.of(
-                                                one.seed(), SweepAxes.place(one.value(), y)))
+                                                (double) one.seed(), SweepAxes.place(one.value(), y)))
                                         .toList()));
                     }
                 });
