@@ -285,9 +285,9 @@ final class UntestedQuestion {
                         setup.clients().stream()
                                 .map(one -> level.apply(one.settings().levels())),
                         setup.script().stream().flatMap(step -> Stream.ofNullable(step.level())))
-                .mapToLong(one -> one == ConsistencyLevel.STRONG
+                .mapToLong(one -> one.equals(ConsistencyLevel.STRONG)
                         ? setup.cluster().settings().number(setting, majority)
-                        : one == ConsistencyLevel.QUORUM ? majority : 1)
+                        : one.equals(ConsistencyLevel.QUORUM) ? majority : 1)
                 .min()
                 .orElse(1);
     }

@@ -149,7 +149,7 @@ class OverviewTest {
                         .columns()
                         .get(0)
                         .harm())
-                .startsWith(count)
+                .startsWith("broke durability; " + count)
                 .endsWith("outside this time)");
     }
 

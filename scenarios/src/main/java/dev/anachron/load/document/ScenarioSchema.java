@@ -163,7 +163,9 @@ public final class ScenarioSchema {
         }
         JsonObject schema = JsonSchema.of(Syntax.keys(others, measures));
         // These names have any duration or client in them: fresh-at.25ms, latency.write.max@ben.
-        schema.putObject("patternProperties").putObject("^fresh-at\\.\\d|@");
+        JsonObject patterns = schema.putObject("patternProperties");
+        patterns.putObject("^fresh-at\\.\\d|@");
+        patterns.putObject("^latency\\.(read|write)\\.(sent|offered)\\.|^ok-fraction");
         return schema;
     }
 
