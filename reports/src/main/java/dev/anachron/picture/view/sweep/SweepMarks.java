@@ -74,7 +74,8 @@ final class SweepMarks {
                                 atLeast ? inLegend(Shape.TRIANGLE, "lower bound") : usual,
                                 some.stream()
                                         .map(one -> Series.Point.of(
-                                                (double) one.seed(), SweepAxes.place(one.value(), y)))
+                                                (double) one.seed(),
+                                                SweepAxes.place(one.value(), y)))
                                         .toList()));
                     }
                 });
