@@ -85,7 +85,7 @@ public record Answer(String word, List<Part> parts, String more) {
         boolean withheld = !told.answer().isEmpty() && told.unanswered().contains("");
         return new Answer(
                 word,
-                afterTable || !TableFacts.nothingBroke(report)
+                afterTable || !report.summary().nothingBroke()
                         ? new GeneratedAnswer(report).parts(word)
                         : new GeneratedAnswer(report).goodNews(),
                 withheld

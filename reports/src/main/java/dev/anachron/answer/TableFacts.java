@@ -17,11 +17,6 @@ import java.util.stream.Stream;
 
 /** What the table says of a report in which nothing broke, for the first screen and the slide. */
 record TableFacts(Report report) {
-    static boolean nothingBroke(Report report) {
-        return report.summary().variants().stream()
-                .allMatch(one -> !one.wrong() && one.violations().isEmpty());
-    }
-
     /** The promises that all variants kept, and those that any left undecided. */
     Stream<String> promises() {
         PromiseColumns columns = new PromiseColumns(report);

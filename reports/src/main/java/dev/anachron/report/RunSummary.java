@@ -30,6 +30,11 @@ public record RunSummary(String subject, String promise, int main, List<VariantS
         return Subjects.of(scenario);
     }
 
+    public boolean nothingBroke() {
+        return variants.stream()
+                .allMatch(one -> !one.wrong() && one.violations().isEmpty());
+    }
+
     public VariantSummary variant(Judged judged) {
         return variants.stream()
                 .filter(one -> one.name().equals(judged.variant().name()))

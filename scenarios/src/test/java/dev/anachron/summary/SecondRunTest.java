@@ -86,6 +86,12 @@ class SecondRunTest {
     }
 
     @Test
+    void theHeadingsOfFourPanelsAreWhole() throws IOException {
+        ran("run", "../tables/backwards.yaml", "--seed", "2", "--svg", "--charts", "why");
+        assertThat(chart("why")).contains("n3 gets the AppendEntries").doesNotContain("…");
+    }
+
+    @Test
     void aStoryIsToldOnce() {
         assertThat(text(ran(
                         "run",

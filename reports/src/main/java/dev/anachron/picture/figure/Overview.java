@@ -8,7 +8,7 @@ import java.util.List;
  * Latency above staleness, in columns that share their axes.
  *
  * @param note what is left out; often empty
- * @param first whether nothing broke, so that a page needs no picture of a story
+ * @param first whether nothing broke; {@code report.json} keeps this key
  */
 public record Overview(String title, String note, List<Column> columns, boolean first) {
     /** This value is used for a run without requests, or a page of an earlier version. */

@@ -85,8 +85,7 @@ public final class OverviewChart {
                                 LETTERS / shown.size(),
                                 wholeRuns ? verdict(one.judged) : ""))
                         .toList(),
-                report.summary().variants().stream()
-                        .allMatch(one -> !one.wrong() && one.violations().isEmpty()));
+                report.summary().nothingBroke());
     }
 
     private static String about(Judged judged) {

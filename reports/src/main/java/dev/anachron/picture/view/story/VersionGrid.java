@@ -46,8 +46,9 @@ final class VersionGrid {
     VersionGrid(List<VersionRow> rows, List<NodeId> nodes, double width) {
         this.rows = rows;
         this.nodes = nodes;
-        // Captions give way to the cells, as far as three lines allow.
-        this.left = Math.max(470, Math.min(580, width - 110 * nodes.size()));
+        // Captions give way to the cells. With more nodes, they name more nodes and need more room.
+        this.left =
+                Math.max(nodes.size() > 5 ? 470 : 400, Math.min(580, width - 110 * nodes.size()));
         this.column = (width - left) / nodes.size();
     }
 

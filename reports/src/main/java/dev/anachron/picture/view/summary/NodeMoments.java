@@ -175,6 +175,20 @@ final class NodeMoments {
             return;
         }
         boolean slow = message.came() && message.nanos() > Moment.LONG_NANOS;
+        if (slow && !first.fate().isEmpty()) {
+            // The arrow's label has the delay, too, so a narrow panel may leave it out.
+            add(
+                    message.sentNanos(),
+                    Weight.MESSAGE,
+                    from + "’s " + first.name(),
+                    " " + first.fate());
+            add(
+                    message.endedNanos(),
+                    claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA,
+                    to + " gets the " + first.name(),
+                    " after " + FaultLabels.span(message.nanos()));
+            return;
+        }
         String caption = first.fate().isEmpty()
                 ? from + " sends " + first.name() + " to " + to
                 : from + "’s " + first.label();
@@ -182,16 +196,10 @@ final class NodeMoments {
                 ? message.endedNanos()
                 : message.sentNanos();
         moments.add(new Moment(message.sentNanos(), endNanos, Weight.MESSAGE, caption, ""));
-        if (slow && !first.fate().isEmpty()) {
-            String arrival = to + " gets the " + first.name() + " after "
-                    + FaultLabels.span(message.nanos());
-            moments.add(new Moment(
-                    message.endedNanos(),
-                    message.endedNanos(),
-                    claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA,
-                    arrival,
-                    ""));
-        }
+    }
+
+    private void add(long atNanos, Weight weight, String caption, String end) {
+        moments.add(new Moment(atNanos, atNanos, weight, caption, end, "", List.of()));
     }
 
     private void addStop(Step.Processes stop) {
