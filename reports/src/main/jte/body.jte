@@ -10,7 +10,7 @@
 <h1>${page.question().isEmpty() ? page.imprint().scenario() : page.question()}</h1>
 @if(page.imprint().recorded() && !page.story().isEmpty())<p class="cast">@template.prose(parts = page.storyParts())</p>@endif
 @template.reply(page = page)
-@template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
+@if(page.opensWithPicture())@template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))@endif
 @if(page.imprint().recorded())
 @template.words(words = page.words())
 @template.historypicture(variant = page.shown(), transactions = page.transactions())

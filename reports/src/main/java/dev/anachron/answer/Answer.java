@@ -32,9 +32,13 @@ public record Answer(String word, List<Part> parts, String more) {
     /**
      * A piece of a sentence.
      *
-     * @param role {@code wrong} for the extent of an error, {@code second} for a derived second sentence, otherwise empty
+     * @param role {@code wrong} for the extent of an error, {@code second} for a derived second sentence,
+     *     {@link #TABLE} for the facts of the table, otherwise empty
      */
-    public record Part(String text, String role) {}
+    public record Part(String text, String role) {
+        /** The role of the answer if nothing was asked and nothing broke. */
+        public static final String TABLE = "table";
+    }
 
     /** The answer without its additional sentences; empty if the table is the answer. */
     public String text() {

@@ -87,7 +87,10 @@ final class GeneratedAnswer {
                 .flatMap(sentences -> sentences)
                 .map(sentence -> " " + sentence)
                 .collect(Collectors.joining());
-        return List.of(new Part(result + (isUnasked() ? "" : cause(result)) + rest, ""));
+        return List.of(
+                isUnasked()
+                        ? new Part(result + rest, Part.TABLE)
+                        : new Part(result + cause(result) + rest, ""));
     }
 
     private boolean isUnasked() {

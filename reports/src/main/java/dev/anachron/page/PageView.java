@@ -126,6 +126,13 @@ public record PageView(
         return reply.parts().isEmpty() && !table.parts().isEmpty();
     }
 
+    /** Whether the first screen has a picture. That of a healthy run would push its table out of sight. */
+    public boolean opensWithPicture() {
+        boolean onlyFacts = tableAnswers()
+                || reply.parts().stream().anyMatch(part -> part.role().equals(Answer.Part.TABLE));
+        return !(onlyFacts && overview.first() && shown().faults().isEmpty());
+    }
+
     /** The answer without its caveats, which are advice for the author of the scenario. */
     public String bareAnswer() {
         return reply.equals(Reply.NONE) ? answer : reply.withoutCaveats();
