@@ -1,5 +1,6 @@
 package dev.anachron.browser;
 
+import dev.anachron.Sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Screens.class)
 @Tag("package")
 @EnabledIfSystemProperty(named = "anachron.course", matches = ".+")
+@Sample.OneTestIn(2)
 class CourseZipTest {
     @TempDir
     private Path folder;

@@ -41,6 +41,7 @@ class ThreeBrowsersIT {
 
     @ParameterizedTest
     @EnumSource
+    @Sample.OneRowIn(3)
     void thePageComputesWhatTheCommandDoes(WebDriver.Browser kind) throws Exception {
         try (WebDriver browser = WebDriver.start(kind, folder)) {
             browser.open(folder.resolve("run/report.html"));

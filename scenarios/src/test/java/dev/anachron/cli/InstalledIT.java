@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.Sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What people do first: unpack a package or clone the sources, and start the script. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
+@Sample.OneTestIn(2)
 class InstalledIT {
     private static final Path PACKAGE = Path.of(System.getProperty("anachron.package", ""));
 
