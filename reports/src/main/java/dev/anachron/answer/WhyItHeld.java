@@ -148,7 +148,9 @@ public final class WhyItHeld {
         return !found.isEmpty()
                 ? found
                 : all.stream()
-                        .min(Comparator.comparing(Operation::isRead)
+                        .min(Comparator.comparing(
+                                        (Operation one) -> !judged.dossier().counts(one))
+                                .thenComparing(Operation::isRead)
                                 .thenComparing(one -> one.returnedNanos() < faultNanos))
                         .stream()
                         .toList();

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 public final class BrokenPromises {
     public static final String LINEARIZABLE = "linearizable";
 
+    /** The promises that readers ask about first, of a store and of logical clocks. */
+    private static final List<String> ALWAYS_NAMED = List.of(LINEARIZABLE, "clock-condition");
+
     private BrokenPromises() {}
 
     /** Chooses them for a run whose violations are ranked. */
@@ -23,11 +26,11 @@ public final class BrokenPromises {
                 all);
     }
 
-    /** The first of the ranked promises, linearizability, and the anomalies that a client sees in its own session. */
+    /** The first of the ranked promises, the basic one, and the anomalies that a client sees in its own session. */
     public static List<String> of(Stream<String> ranked, Collection<String> broken) {
         return Stream.concat(
                         ranked.limit(1),
-                        Stream.concat(Stream.of(LINEARIZABLE), Harm.OF_SESSIONS.stream())
+                        Stream.concat(ALWAYS_NAMED.stream(), Harm.OF_SESSIONS.stream())
                                 .filter(broken::contains))
                 .distinct()
                 .toList();

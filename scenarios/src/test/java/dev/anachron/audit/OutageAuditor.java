@@ -1,8 +1,10 @@
 package dev.anachron.audit;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.check.measure.Outages;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.history.Operation;
@@ -23,7 +25,7 @@ record OutageAuditor(Auditor auditor) {
 
     boolean isTrue(OutageClaim claim) {
         if (claim instanceof OutageClaim.Outage outage) {
-            return gotNoAnswer(outage);
+            return gotNoAnswer(outage) && isMeasured(outage);
         } else if (claim instanceof RollCall call) {
             return new RollCallAuditor(auditor, call).isTrue();
         } else if (claim instanceof OutageClaim.TimeSpent spent) {
@@ -107,6 +109,17 @@ record OutageAuditor(Auditor auditor) {
                                         .noneMatch(one -> one.ok()
                                                 && one.returnedNanos() >= outage.atNanos()))
                 && areWithin(outage.stretches(), outage.fromNanos(), outage.atNanos());
+    }
+
+    private boolean isMeasured(OutageClaim.Outage told) {
+        Interval window = auditor.run.load().measuring().window();
+        return told.measuredNanos() == told.atNanos() - told.fromNanos()
+                || Outages.of(auditor.run)
+                        .byClient()
+                        .getOrDefault(told.client(), List.of())
+                        .stream()
+                        .anyMatch(one -> one.contains(told.fromNanos())
+                                && one.within(window).nanos() == told.measuredNanos());
     }
 
     private static boolean areWithin(

@@ -2,6 +2,7 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
 import dev.anachron.engine.SecondLook;
@@ -20,6 +21,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -71,40 +76,65 @@ class ManySeedsTest {
     @MethodSource("names")
     void holdsOverSeeds(String name) throws Exception {
         List<String> wrong = new ArrayList<>();
-        for (Variant variant : ScenarioLoader.load(new Library().find(name), Overrides.NONE)
-                .scenario()
-                .variants()) {
-            unmet(variant).forEach((expectation, seeds) -> {
+        for (Variant variant : variants(name)) {
+            unmet(variant, SEEDS).forEach((expectation, seeds) -> {
                 boolean accepted = expectation.sense() == Sense.SOMETIMES
                         && (seeds.size() < SEEDS || SEEDS < ENOUGH_FOR_SOMETIMES);
                 if (!seeds.isEmpty() && !accepted) {
                     wrong.add(variant.name() + ": " + expectation.text() + ": not met with "
                             + seeds.size() + " of " + SEEDS + " seeds: "
-                            + seeds.subList(0, Math.min(8, seeds.size())));
+                            + seeds.entrySet().stream().limit(8).toList());
                 }
             });
         }
         assertThat(wrong).as(name).isEmpty();
     }
 
+    static List<String> ofTexts() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("catalogue", "texts"))) {
+            return Sample.of(
+                    files.map(file -> file.getFileName().toString().replace(".yaml", ""))
+                            .sorted()
+                            .toList(),
+                    4);
+        }
+    }
+
+    /** Students who follow a text try other seeds. */
+    @ParameterizedTest
+    @MethodSource("ofTexts")
+    void aTextsScenarioKeepsItsLessonIn19Of20Seeds(String name) throws Exception {
+        SortedSet<Long> failed = new TreeSet<>();
+        for (Variant variant : variants(name)) {
+            unmet(variant, 20).values().forEach(seeds -> failed.addAll(seeds.keySet()));
+        }
+        assertThat(failed).hasSizeLessThanOrEqualTo(1);
+    }
+
+    private static List<Variant> variants(String name) throws Exception {
+        return ScenarioLoader.load(new Library().find(name), Overrides.NONE)
+                .scenario()
+                .variants();
+    }
+
     /** For each expectation, with which seeds it was not met, and what was found instead. */
-    private static Map<Expectation, List<String>> unmet(Variant variant) {
+    private static Map<Expectation, SortedMap<Long, String>> unmet(Variant variant, long seeds) {
         List<String> subjects =
                 variant.expectations().stream().map(Expectation::subject).toList();
         Judgement judgement = new Judgement(
                 Checkers.ALL.stream().filter(c -> subjects.contains(c.name())).toList(),
                 Measures.ALL.stream().filter(m -> subjects.contains(m.name())).toList());
-        Map<Expectation, List<String>> unmet = new LinkedHashMap<>();
-        variant.expectations().forEach(expectation -> unmet.put(expectation, new ArrayList<>()));
-        LongStream.rangeClosed(1, SEEDS).forEach(seed -> {
+        Map<Expectation, SortedMap<Long, String>> unmet = new LinkedHashMap<>();
+        variant.expectations().forEach(expectation -> unmet.put(expectation, new TreeMap<>()));
+        LongStream.rangeClosed(1, seeds).forEach(seed -> {
             Judged judged = judgement.judge(new Simulated(
                     variant,
                     SecondLook.probed(Simulation.run(variant.setup(), seed), variant.setup())));
             judged.expectations().stream()
                     .filter(met -> !met.met())
                     .forEach(met -> unmet.computeIfAbsent(
-                                    met.expectation(), unused -> new ArrayList<>())
-                            .add(seed + " (" + met.measured() + ")"));
+                                    met.expectation(), unused -> new TreeMap<>())
+                            .put(seed, met.measured()));
         });
         return unmet;
     }

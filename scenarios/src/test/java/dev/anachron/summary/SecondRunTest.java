@@ -44,7 +44,14 @@ class SecondRunTest {
         follower-gc.yaml       | why      | [35]\\.\\d{3} s                         | 1.01
         no-majority.yaml       | why      | leads term 1                            | as leader, waits
         forgotten-vote         | why      | (?s)elected.*elected                    | …
-        sloppy-quorum          | why      | confirmed                               | …
+        sloppy-quorum          | why      | confirmed.*network split.*stand in      | …
+        shopping-cart          | why      | without "plums".*lost in the partition  | …
+        five-acceptors         | why      | instance 1                              | …
+        paxos-t1-t7            | why      | 11: "X".*23: "Y"                        | …
+        when-chosen            | why      | 13: read                                | …
+        version-numbers        | why      | and 11 is greater than 3                | …
+        how-many-liars         | why      | 0: null                                 | …
+        raft-log-figure        | why      | c1 writes y=7                           | writes 7
         session-token-failover | why      | the replica notices and refuses         | stayed with
         gc-pause-lock          | overview | broke mutual-exclusion                  | broke linearizable
         """)
@@ -83,6 +90,14 @@ class SecondRunTest {
         assertThat(text(Ran.of("check", CASES.resolve(history).toString())))
                 .contains("say --initial 0")
                 .doesNotContain("The answer fits");
+    }
+
+    @Test
+    void whyItHeldTellsNoRequestThatTheTableLeavesOut() throws IOException {
+        ran("run", "healthy.yaml", "--charts", "none");
+        assertThat(Jsoup.parse(out.resolve("report.html")).select(".why li").text())
+                .containsPattern("acknowledged after \\d\\d\\.\\d+ms")
+                .doesNotContain("ask n1");
     }
 
     @Test

@@ -39,7 +39,11 @@ class TableAgreesTest {
             Pattern.compile("(?:longest outage was|an outage took) ((at least )?[\\d.]+ m?s)");
 
     static LongStream numbers() {
-        return LongStream.rangeClosed(1, Long.getLong("anachron.tables", 30));
+        // In 65 and 659, a late answer divides an outage.
+        return LongStream.concat(
+                        LongStream.rangeClosed(1, Long.getLong("anachron.tables", 30)),
+                        LongStream.of(65, 659))
+                .distinct();
     }
 
     @ParameterizedTest
@@ -92,7 +96,7 @@ class TableAgreesTest {
                 .flatMap(focus -> main.claims(focus.finding()).stream())
                 .filter(OutageClaim.Outage.class::isInstance)
                 .map(OutageClaim.Outage.class::cast)
-                .forEach(told -> assertThat(SimTime.toMillis(told.atNanos() - told.fromNanos()))
+                .forEach(told -> assertThat(SimTime.toMillis(told.measuredNanos()))
                         .as(
                                 "the story's outage of %s, about %s",
                                 told.client(),

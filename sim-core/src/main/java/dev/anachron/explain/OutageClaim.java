@@ -26,6 +26,7 @@ public sealed interface OutageClaim extends Claim
      * @param slow the operation that took all this time, if it succeeded
      * @param stretches the longest ones, the longest first
      * @param lasted whether it lasted until the run ended
+     * @param measuredNanos the length of the whole outage, which is greater if a late answer came in between
      */
     record Outage(
             long atNanos,
@@ -34,7 +35,8 @@ public sealed interface OutageClaim extends Claim
             String shard,
             @Nullable Operation slow,
             List<Stretch> stretches,
-            boolean lasted)
+            boolean lasted,
+            long measuredNanos)
             implements OutageClaim {}
 
     /** A time in which no fault, process or leader changed, with the claims about it, the most telling first. */

@@ -104,6 +104,11 @@ public sealed interface Path extends Claim {
      * @param always whether they gave no other reason
      */
     record Refused(Tally tally, String type, String why, boolean always) implements Repeated {
+        /** Whether one node gave up a rule of its own, and refused nobody else. */
+        public boolean lowersGuarantee() {
+            return type.isEmpty() && by().size() == 1 && to().equals(by());
+        }
+
         public Refused plus(Refused other) {
             return new Refused(
                     tally.plus(other.tally),

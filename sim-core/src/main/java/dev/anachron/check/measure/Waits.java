@@ -210,6 +210,16 @@ public final class Waits {
                         wait.fromNanos() <= time.fromNanos() && time.toNanos() <= wait.toNanos());
     }
 
+    /** The measured length of the outage that contains a client's wait, but at least that of the wait. */
+    public static long outageNanos(Dossier run, NodeId client, Interval wait) {
+        return Outages.of(run).byClient().getOrDefault(client, List.of()).stream()
+                .filter(outage -> outage.fromNanos() <= wait.fromNanos()
+                        && wait.toNanos() <= outage.toNanos())
+                .mapToLong(
+                        outage -> outage.within(run.load().measuring().window()).nanos())
+                .reduce(wait.nanos(), Math::max);
+    }
+
     /** An answer that was on its way when all nodes went down ends no outage, but it ends its client's wait. */
     private static List<Interval> betweenAnswers(
             List<Interval> outages, NodeId client, Dossier part) {

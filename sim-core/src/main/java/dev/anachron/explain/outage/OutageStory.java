@@ -93,7 +93,8 @@ public record OutageStory(StoryBuilder story, NodeId client, Interval time) {
                         shard(),
                         slow.orElse(null),
                         stretches,
-                        answered.isEmpty() && time.toNanos() >= story.trace().endNanos()));
+                        answered.isEmpty() && time.toNanos() >= story.trace().endNanos(),
+                        Waits.outageNanos(story.part, client, time)));
     }
 
     /** A client retries until a new leader can answer, so its timer is only a symptom. */

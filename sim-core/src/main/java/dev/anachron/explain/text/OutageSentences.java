@@ -79,6 +79,12 @@ record OutageSentences(Notation say) {
 
     private String outage(OutageClaim.Outage outage) {
         String length = SimTime.length(outage.atNanos() - outage.fromNanos());
+        String whole = SimTime.length(outage.measuredNanos());
+        return waited(outage, length)
+                + (whole.equals(length) ? "" : ", within an outage of " + whole);
+    }
+
+    private String waited(OutageClaim.Outage outage, String length) {
         Operation slow = outage.slow();
         return slow != null
                         && (slow.command() instanceof Command.Write

@@ -105,7 +105,7 @@ record PathSentences(Notation say) {
     private String refusal(Path.Refused refused) {
         String nodes = say.names(refused.by()) + (refused.by().size() > 1 ? " each" : "");
         if (refused.type().isEmpty() && refused.to().equals(refused.by())) {
-            return nodes + (refused.by().size() == 1 ? " lowered its guarantee" : " refused");
+            return nodes + (refused.lowersGuarantee() ? " lowered its guarantee" : " refused");
         }
         boolean mutual =
                 refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);

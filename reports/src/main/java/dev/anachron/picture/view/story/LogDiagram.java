@@ -59,7 +59,7 @@ final class LogDiagram {
             edges[i + 1] = edges[i] + width(i);
         }
         double excess =
-                edges[edges.length - 1] + LINE + widest(rows().map(LogTable.Row::state)) - panel;
+                edges[edges.length - 1] + PADDING + widest(rows().map(LogTable.Row::state)) - panel;
         for (int i = first.subject() + 1; i < edges.length; i++) {
             edges[i] -= Math.max(0, Math.min(excess, width(first.subject()) - 3 * LINE));
         }
@@ -179,9 +179,7 @@ final class LogDiagram {
             write(faults, PLAIN, x + MARGIN, y);
         }
         y += (faultLines + 1) * LINE + MARGIN;
-        for (int i = 0; i < table.columns().size(); i++) {
-            centre(table.columns().get(i), i == table.subject() ? BOLD : MUTED, i, x, y);
-        }
+        headings(table, x, y);
         y += MARGIN;
         for (LogTable.Row row : table.rows()) {
             draw(row, x, y);
@@ -192,6 +190,18 @@ final class LogDiagram {
                 table.wrong() ? WRONG : PLAIN,
                 x,
                 y + 2);
+    }
+
+    private void headings(LogTable table, double x, double base) {
+        List<String> columns = table.columns();
+        if (columns.size() == 1) {
+            // A single heading may be wider than its column.
+            canvas.text(BOLD, Anchor.START, x + edges[0] + 1.5, base, columns.get(0));
+            return;
+        }
+        for (int i = 0; i < columns.size(); i++) {
+            centre(columns.get(i), i == table.subject() ? BOLD : MUTED, i, x, base);
+        }
     }
 
     private void draw(LogTable.Row row, double x, double top) {
@@ -212,7 +222,10 @@ final class LogDiagram {
                     box,
                     "");
             centre(
-                    PLAIN.width(cell.text()) + 1 <= box.width() ? cell.text() : cell.brief(),
+                    cell.texts().stream()
+                            .filter(text -> PLAIN.width(text) + 1 <= box.width())
+                            .findFirst()
+                            .orElse(cell.texts().get(cell.texts().size() - 1)),
                     PLAIN,
                     cell.column(),
                     x,

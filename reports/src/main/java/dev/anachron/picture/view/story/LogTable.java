@@ -31,7 +31,11 @@ record LogTable(
     /**
      * An entry, an accepted value or a vote.
      *
-     * @param brief for a column that is too narrow for the text
+     * @param texts the fullest first; the others are for a narrow column
      */
-    record Cell(int column, String text, String brief, Role colour, boolean settled) {}
+    record Cell(int column, List<String> texts, Role colour, boolean settled) {
+        String text() {
+            return texts.get(0);
+        }
+    }
 }

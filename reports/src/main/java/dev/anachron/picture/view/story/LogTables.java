@@ -216,7 +216,10 @@ final class LogTables {
                 own.stream().map(NodeFacts::candidate).distinct().limit(2).toList();
         return candidates.stream()
                 .map(one -> new LogTable.Cell(
-                        candidates.indexOf(one), "for " + one, one.name(), colour(one), false))
+                        candidates.indexOf(one),
+                        List.of("for " + one, one.name()),
+                        colour(one),
+                        false))
                 .toList();
     }
 
@@ -230,8 +233,7 @@ final class LogTables {
                 .map(noted -> (Fact.Accepted) noted.fact())
                 .map(last -> new LogTable.Cell(
                         0,
-                        era + " " + text(last.proposal(), last.value()),
-                        text(last.proposal(), last.value()),
+                        texts(last),
                         colour(last.value()),
                         own.stream()
                                 .anyMatch(noted -> noted.fact() instanceof Fact.Chosen chosen
@@ -250,21 +252,38 @@ final class LogTables {
                 cells.add(new LogTable.Cell(
                         column,
                         index == position
-                                ? text(entry.entry(), entry.content())
-                                : Long.toString(epoch),
-                        Long.toString(epoch),
+                                ? List.of(
+                                        text(entry.entry(), entry.content()), Long.toString(epoch))
+                                : List.of(Long.toString(epoch)),
                         colour(epoch),
                         index <= Math.max(log.committed(), log.applied().position())));
             } else if (index <= log.base().position()) {
                 cells.add(new LogTable.Cell(
-                        column, index == position ? "snapshot" : "", "", Role.FAINT, false));
+                        column,
+                        List.of(index == position ? "snapshot" : "", ""),
+                        Role.FAINT,
+                        false));
             }
         }
         return cells;
     }
 
+    /** The shortest has only the written value or the kind of command, since the caption tells the rest. */
+    private List<String> texts(Fact.Accepted accepted) {
+        String whole = text(accepted.proposal(), accepted.value());
+        Described shown = shown(accepted.value());
+        String word = shown instanceof Command.Write write
+                ? write.value().text()
+                : shown.text().split(" ", 2)[0];
+        return List.of(era + " " + whole, whole, accepted.proposal().epoch() + ": " + word);
+    }
+
+    private static Described shown(Described content) {
+        return new Contents(content).command().orElse(content);
+    }
+
     private static String text(Version version, Described content) {
-        Described shown = new Contents(content).command().orElse(content);
+        Described shown = shown(content);
         return version.epoch() + ": "
                 + (shown instanceof Command.Write write
                         ? write.key() + "=" + write.value().text()

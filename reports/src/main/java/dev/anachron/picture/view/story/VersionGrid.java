@@ -47,8 +47,12 @@ final class VersionGrid {
         this.rows = rows;
         this.nodes = nodes;
         // Captions give way to the cells. With more nodes, they name more nodes and need more room.
-        this.left =
-                Math.max(nodes.size() > 5 ? 470 : 400, Math.min(580, width - 110 * nodes.size()));
+        double widest = rows.stream()
+                .flatMap(row -> row.cells().stream())
+                .mapToDouble(cell -> VALUE.width(cell.value().text()) + 3 * FRAME + 3)
+                .reduce(110, Math::max);
+        this.left = Math.max(
+                nodes.size() > 5 ? 470 : 400, Math.min(580, width - widest * nodes.size()));
         this.column = (width - left) / nodes.size();
     }
 
@@ -63,13 +67,14 @@ final class VersionGrid {
                     new Segment(x(node), HEAD - 2, x(node), height));
         }
         for (int i = 0; i < rows.size(); i++) {
-            wideRow(rows.get(i), HEAD + step * (i + 0.5));
+            wideRow(rows.get(i), HEAD + step * (i + 0.5), Math.max(3, (int) (step / LINE)));
         }
         return drawing("diagram wide", Math.rint(left + column * nodes.size()), height);
     }
 
-    private void wideRow(VersionRow row, double y) {
-        List<String> lines = TextWidth.lines(row.caption(), look(row), left - TIME_WIDTH - 14, 3);
+    private void wideRow(VersionRow row, double y, int mostLines) {
+        List<String> lines =
+                TextWidth.lines(row.caption(), look(row), left - TIME_WIDTH - 14, mostLines);
         double first = y + 5 - LINE * (lines.size() - 1) / 2;
         canvas.text(TIME, Anchor.START, 0, first, SimTime.moment(row.atNanos()));
         caption(row, lines, TIME_WIDTH, first);

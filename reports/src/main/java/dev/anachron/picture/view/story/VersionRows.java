@@ -21,6 +21,7 @@ import dev.anachron.picture.view.story.VersionRow.Arrow;
 import dev.anachron.picture.view.story.VersionRow.Cell;
 import dev.anachron.picture.view.story.VersionRow.Line;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Comparator;
 import java.util.List;
@@ -82,6 +83,8 @@ final class VersionRows {
                     some.by().size() == 1
                             ? new Arrow(some.by().get(0), some.to(), lost, lost ? "" : delay)
                             : null);
+        } else if (isPartitionWithoutArrow(claim) || isLoweredGuarantee(claim)) {
+            return message(claim, null);
         } else if (claim instanceof Step.Disturbed late) {
             return message(
                     claim, new Arrow(late.message().from(), late.message().to()));
@@ -94,6 +97,17 @@ final class VersionRows {
             return answer(claim, ((Claim.OfOperation) claim).operation());
         }
         return null;
+    }
+
+    private boolean isPartitionWithoutArrow(Claim claim) {
+        return claim instanceof Step.Fault fault
+                && fault.event().began()
+                && fault.event().description().type() == FaultType.PARTITION
+                && !story.has(Path.Messages.class);
+    }
+
+    private static boolean isLoweredGuarantee(Claim claim) {
+        return claim instanceof Path.Refused refused && refused.lowersGuarantee();
     }
 
     private boolean isFirstObstacle(Path.Messages messages) {

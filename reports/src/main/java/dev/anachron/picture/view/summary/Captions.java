@@ -110,11 +110,16 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         return VERBS.getOrDefault(call.command().getClass(), call.command().function() + "s");
     }
 
-    private static String object(DrawnOperation call) {
-
-        return call.locks()
-                ? "the lock"
-                : call.takes() || call.argument().isEmpty() ? call.key() : brief(call.argument());
+    private String object(DrawnOperation call) {
+        if (call.locks()) {
+            return "the lock";
+        } else if (call.takes() || call.argument().isEmpty()) {
+            return call.key();
+        }
+        // The lanes show the values of one object, so a write of another must name it.
+        boolean other =
+                call.command() instanceof Command.Write && !call.key().equals(keyEvents.key());
+        return (other ? call.key() + "=" : "") + brief(call.argument());
     }
 
     /** The caption of a write of which the story does not know when it was lost. */
