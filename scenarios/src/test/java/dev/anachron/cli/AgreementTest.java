@@ -48,7 +48,7 @@ class AgreementTest {
         Path data = folder.resolve("two-primaries/report.json");
         String right = Files.readString(data);
         String wrong = right.replaceFirst(
-                "\"value\":\"76\",(\"what\":\"lost additions\"),\"but\":\"\",\"style\":\"bad\"",
+                "\"value\":\"64\",(\"what\":\"lost additions\"),\"but\":\"\",\"style\":\"bad\"",
                 "\"value\":\"0\",$1,\"but\":\"\",\"style\":\"good\"");
         assertThat(wrong).isNotEqualTo(right);
         Files.writeString(data, wrong);
@@ -57,7 +57,7 @@ class AgreementTest {
                         "two-primaries: ‘last-write-wins’ is marked 0 lost additions, and tells Why it"
                                 + " broke",
                         "two-primaries: ‘last-write-wins’ is marked 0 lost additions, and the table has"
-                                + " 76");
+                                + " 64");
     }
 
     @Test
