@@ -35,7 +35,7 @@ final class SkippedRequests {
                 continue;
             }
             Operation busy = busyWith(one, run);
-            if (busy == null || !run.isWarmUp(busy)) {
+            if (busy == null || !run.isWarmUp(busy) || busy.returnedNanos() <= one.atNanos()) {
                 Sample like = estimate(
                         one.atNanos(),
                         sent.computeIfAbsent(

@@ -37,6 +37,11 @@ public final class LoadMeter {
     private Interval window;
     private WarmUp warmUp = WarmUp.NONE;
     private long messages;
+
+    /** The window includes its first instant, at which another shard may already have sent. */
+    private long lastSentNanos;
+
+    private long messagesThen;
     private long weakReads;
     private long weakReadsBehindFlush;
 
@@ -119,7 +124,7 @@ public final class LoadMeter {
         warmUp = election.warmUp();
         window = new Interval(loop.nowNanos(), window.toNanos());
         loaded = loaded.within(window);
-        messages = 0;
+        messages = lastSentNanos == loop.nowNanos() ? messagesThen : 0;
         weakReads = 0;
         weakReadsBehindFlush = 0;
         for (OfNode node : nodes) {
@@ -142,6 +147,8 @@ public final class LoadMeter {
 
     void sent(long atNanos) {
         messages += window.contains(atNanos) ? 1 : 0;
+        messagesThen = atNanos == lastSentNanos ? messagesThen + 1 : 1;
+        lastSentNanos = atNanos;
     }
 
     void skipped(NodeId client, Command command) {
