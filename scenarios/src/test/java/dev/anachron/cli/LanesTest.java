@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -134,6 +135,15 @@ class LanesTest {
 
     private static Drawing picture(Source source) throws InvalidScenarioException, IOException {
         return page(source).shown().glance().drawing();
+    }
+
+    @Test
+    void aCuresPictureShowsTheClientThatHadTheOutage() throws Exception {
+        PageView page = page(new Library().find("dethroned-leader"));
+
+        assertThat(page.variants().subList(1, 3))
+                .allSatisfy(cure ->
+                        assertThat(cure.glance().captions().get(0).text()).startsWith("c1 reads"));
     }
 
     private static PageView page(Source source) throws InvalidScenarioException, IOException {

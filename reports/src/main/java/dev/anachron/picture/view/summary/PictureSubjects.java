@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the operations or facts that the picture of a finding shows. */
@@ -155,13 +154,18 @@ public final class PictureSubjects {
             return PictureSubject.GOOD;
         }
         Dossier run = judged.dossier();
+        List<Operation> answered = run.history().operations().stream()
+                .filter(one -> one.ok() && run.counts(one))
+                .toList();
+        List<Operation> candidates = latency ? answered : ofClientWithOutage(answered, run);
         boolean reads = OperationLatency.named(subject)
                 .map(OperationLatency::reads)
-                .orElse(MeasureWords.isOfStaleness(subject)
-                        || run.history().operations().stream().allMatch(Operation::isRead));
-        Predicate<Operation> asked = one -> one.ok() && one.isRead() == reads && run.counts(one);
-        List<Operation> sorted = judged.run().history().operations().stream()
-                .filter(asked)
+                .orElse(
+                        MeasureWords.isOfStaleness(subject)
+                                ? candidates.stream().anyMatch(Operation::isRead)
+                                : candidates.stream().allMatch(Operation::isRead));
+        List<Operation> sorted = candidates.stream()
+                .filter(one -> one.isRead() == reads)
                 .sorted(Comparator.comparing(Operation::latencyNanos))
                 .toList();
         if (sorted.isEmpty()) {
@@ -179,6 +183,17 @@ public final class PictureSubjects {
                         .thenComparing(Operation::id))
                 .map(one -> new PictureSubject(Kind.NOTHING, -1, one.id(), one.invokedNanos(), ""))
                 .orElse(PictureSubject.GOOD);
+    }
+
+    /** The strip shows the answers of one client, which must not hide the outage that the text names. */
+    private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
+        List<Operation> own = Waits.longest(Subjects.OUTAGE, run)
+                .map(Waits.Wait::client)
+                .map(client -> answered.stream()
+                        .filter(one -> one.client().owner().equals(client.owner()))
+                        .toList())
+                .orElse(List.of());
+        return own.isEmpty() ? answered : own;
     }
 
     /** The picture names the faults, so its request should be one that they could have harmed. */
