@@ -1,9 +1,9 @@
 package dev.anachron.browser;
 
-import dev.anachron.Sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.anachron.Sample;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.anachron.cli;
 
-import dev.anachron.Sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,7 @@
 package dev.anachron.real;
 
-import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.base.NodeId;
-import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.engine.Observer;
 import dev.anachron.engine.Run;
