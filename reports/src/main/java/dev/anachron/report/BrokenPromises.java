@@ -26,7 +26,7 @@ public final class BrokenPromises {
                 all);
     }
 
-    /** The first of the ranked promises, the basic one, and the anomalies that a client sees in its own session. */
+    /** The first of the ranked promises, those that are always named, and the anomalies that a client sees in its own session. */
     public static List<String> of(Stream<String> ranked, Collection<String> broken) {
         return Stream.concat(
                         ranked.limit(1),

@@ -104,7 +104,7 @@ public sealed interface Path extends Claim {
      * @param always whether they gave no other reason
      */
     record Refused(Tally tally, String type, String why, boolean always) implements Repeated {
-        /** Whether one node gave up a rule of its own, and refused nobody else. */
+        /** Whether this records a lowered guarantee of one node instead of a refused message. */
         public boolean lowersGuarantee() {
             return type.isEmpty() && by().size() == 1 && to().equals(by());
         }

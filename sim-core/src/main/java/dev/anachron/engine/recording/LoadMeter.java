@@ -37,11 +37,11 @@ public final class LoadMeter {
     private Interval window;
     private WarmUp warmUp = WarmUp.NONE;
     private long messages;
-
-    /** The window includes its first instant, at which another shard may already have sent. */
     private long lastSentNanos;
 
+    /** The messages sent at {@link #lastSentNanos}. They count if the window begins at that instant. */
     private long messagesThen;
+
     private long weakReads;
     private long weakReadsBehindFlush;
 

@@ -46,7 +46,7 @@ final class VersionGrid {
     VersionGrid(List<VersionRow> rows, List<NodeId> nodes, double width) {
         this.rows = rows;
         this.nodes = nodes;
-        // Captions give way to the cells. With more nodes, they name more nodes and need more room.
+        // Cells get their width first. Captions list nodes, so a large cluster needs wider ones.
         double widest = rows.stream()
                 .flatMap(row -> row.cells().stream())
                 .mapToDouble(cell -> VALUE.width(cell.value().text()) + 3 * FRAME + 3)
