@@ -36,6 +36,7 @@ class StoryCasesTest {
 
     @ParameterizedTest(name = "{0} {1}: {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        two-liars               |   | Only n2 had accepted it & but n1 and n4 could lie about their votes.       | No node had
         still-has-it            |   | n1 lost power. & its disk did not have write x=1 & no node has it          | still has it
         forgot-not-concurrent   |   | When n1 started again, its disk did not have add likes=5.                  | each was answered
         power-cut-told-as-crash |   | n1 lost power. & T1's write x=110 was lost after the commit             | crashed

@@ -13,9 +13,11 @@ import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -184,10 +187,25 @@ record VoteAuditor(ConsensusAuditor trace) {
         return claim.nodes() == trace.nodes().size()
                 && List.copyOf(ballots.getOrDefault(claim.ballot(), Set.of()))
                         .equals(claim.acceptors())
+                && Set.copyOf(claim.liars()).equals(liars(claim))
                 && (2 * claim.acceptors().size() > claim.nodes()
                         || ballots.values().stream()
                                 .allMatch(
                                         some -> some.size() <= claim.acceptors().size()));
+    }
+
+    private Set<NodeId> liars(Quorum claim) {
+        Map<Integer, FaultChanged> latest = new TreeMap<>();
+        trace.before(claim.noted(), FaultChanged.class)
+                .forEach(one -> latest.put(one.fault(), one));
+        return latest.values().stream()
+                .filter(FaultChanged::began)
+                .map(FaultChanged::description)
+                .filter(fault -> fault.type() == FaultType.BYZANTINE && fault.lies())
+                .flatMap(fault -> fault.parties().stream())
+                .filter(node ->
+                        trace.nodes().contains(node) && !claim.acceptors().contains(node))
+                .collect(Collectors.toSet());
     }
 
     boolean isTrue(Proposed claim) {

@@ -22,7 +22,6 @@ final class SelfWarnings {
             entry("split-vote", SPLIT_VOTES),
             entry("raft-election-timeouts", SPLIT_VOTES),
             entry("broken-promises", OLD_LEADER),
-            entry("joint-consensus", OLD_LEADER),
             entry("late-answers", OLD_LEADER),
             entry("new-leader-reads", OLD_LEADER),
             entry("promotion-rules", OLD_LEADER),

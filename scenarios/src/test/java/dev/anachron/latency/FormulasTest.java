@@ -250,6 +250,24 @@ class FormulasTest {
                 .isBetween(0.85, 0.905);
     }
 
+    /** Each shard sees only a few of the client's requests, but the client is served all the time between them. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 30})
+    void aSecondWithoutAnswersCostsABusyClientATenthWithAnyNumberOfShards(int shards)
+            throws Exception {
+        Experiment experiment = Experiment.ofText("""
+                name: shards
+                duration: 12s
+                measure: { from: 2s, deadline: 150ms }
+                cluster: { protocol: raft, nodes: %d, shards: %d }
+                clients:
+                  - { name: c, workload: { register: { keys: 200 } }, rate: 50/s, retry: 5s, timeout: 5s, from: 1s }
+                faults:
+                  - { at: 6s, for: 1s, jam: { from: c } }
+                """.formatted(3 * shards, shards));
+        assertThat(experiment.mean("availability", 5)).isCloseTo(0.9, within(0.005));
+    }
+
     /** Each node pushes to a random other one every 100 ms, from a random phase. Readers look every 22 ms. */
     @ParameterizedTest
     @ValueSource(ints = {4, 16, 64})

@@ -185,6 +185,14 @@ class OverviewTest {
         assertThat(Svg.render(why)).doesNotContain(Palette.hex(Role.VIOLATION));
     }
 
+    /** The table does not count a refusal as an answer. */
+    @Test
+    void refusedRequestsAreNotCalledAnswered() throws Exception {
+        assertThat(words(OverviewChart.of(report("merged-cart")).drawing("")))
+                .contains("26 of 177 failed")
+                .doesNotContain("unanswered");
+    }
+
     @Test
     void anOpenClientHasAllItsAnswersAndItsTimeOutsAreCounted() throws Exception {
         Report report = report("overview/open-client");

@@ -153,8 +153,16 @@ public sealed interface ConsensusClaim extends Claim {
 
     /**
      * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
+     *
+     * @param liars the other nodes that were Byzantine then
      */
-    record Quorum(long atNanos, Noted noted, long ballot, List<NodeId> acceptors, int nodes)
+    record Quorum(
+            long atNanos,
+            Noted noted,
+            long ballot,
+            List<NodeId> acceptors,
+            List<NodeId> liars,
+            int nodes)
             implements ConsensusClaim, Decision {
         public boolean byMinority() {
             return 2 * acceptors.size() <= nodes;

@@ -28,13 +28,14 @@ final class ClientOutages {
     /** The outages that no answer ended. */
     final List<Interval> open = new ArrayList<>();
 
+    /** The times in which no node of the shard was up, which are known and need no estimate. */
+    final List<Interval> down;
+
     private final List<Operation> requests;
     private final Dossier part;
-    private final List<Interval> down;
     private final Interval workload;
     private final long deadlineNanos;
 
-    /** @param down the times in which no node was up, which are known and need no estimate */
     ClientOutages(NodeId client, List<Operation> operations, List<Interval> down, Dossier part) {
         this.down = down;
         this.part = part;
@@ -160,15 +161,19 @@ final class ClientOutages {
     /**
      * The times that count against availability. Rare requests are a sample that misses some outages, so each moment
      * between two counts like the nearer one.
+     *
+     * @param shards what the same client found on all shards, since only the whole workload can be rare
      */
-    List<Interval> unavailable() {
+    List<Interval> unavailable(List<ClientOutages> shards) {
         if (workload.nanos() == 0) {
             return IntStream.range(0, requests.size())
                     .filter(i -> countsAsMissed(requests.get(i)))
                     .mapToObj(this::stepTime)
                     .toList();
         }
-        if (outages.isEmpty() || requests.stream().noneMatch(Operation::ok) || !asksRarely()) {
+        if (outages.isEmpty()
+                || requests.stream().noneMatch(Operation::ok)
+                || !asksRarely(shards)) {
             return outages;
         }
         List<Interval> times = new ArrayList<>();
@@ -190,11 +195,22 @@ final class ClientOutages {
     }
 
     /** Whether the mean pause of its workload outlasts the deadline. */
-    private boolean asksRarely() {
-        Interval asking = new Interval(0, callNanos(requests.size() - 1)).within(workload);
-        long busyNanos = IntStream.range(0, requests.size())
-                .mapToLong(i -> timeOf(i).within(asking).nanos())
+    private boolean asksRarely(List<ClientOutages> shards) {
+        long lastCallNanos = shards.stream()
+                .flatMap(shard -> shard.requests.stream())
+                .mapToLong(Operation::invokedNanos)
+                .max()
+                .orElse(0);
+        Interval asking = new Interval(0, lastCallNanos).within(workload);
+        long busyNanos =
+                shards.stream().mapToLong(shard -> shard.busyNanos(asking)).sum();
+        int count = shards.stream().mapToInt(shard -> shard.requests.size()).sum();
+        return (asking.nanos() - busyNanos) / count >= deadlineNanos;
+    }
+
+    private long busyNanos(Interval window) {
+        return IntStream.range(0, requests.size())
+                .mapToLong(i -> timeOf(i).within(window).nanos())
                 .sum();
-        return (asking.nanos() - busyNanos) / requests.size() >= deadlineNanos;
     }
 }

@@ -42,7 +42,17 @@ public final class Outages {
         List<Dossier> used =
                 parts.stream().filter(part -> !part.byClient().isEmpty()).toList();
         active = activeTimes(used);
-        used.forEach(part -> add(operations.apply(part), part));
+        Map<NodeId, List<ClientOutages>> found = new LinkedHashMap<>();
+        for (Dossier part : used) {
+            List<Interval> down = down(part);
+            down.stream().filter(time -> time.toNanos() == part.endNanos()).forEach(open::add);
+            operations
+                    .apply(part)
+                    .forEach((client, own) -> found.computeIfAbsent(
+                                    client, unused -> new ArrayList<>())
+                            .add(new ClientOutages(client, own, down, part)));
+        }
+        found.forEach(this::add);
     }
 
     public static Outages of(Dossier run) {
@@ -69,23 +79,23 @@ public final class Outages {
         return observed.getOrDefault(client, List.of());
     }
 
-    private void add(Map<NodeId, List<Operation>> asked, Dossier part) {
-        List<Interval> down = stopped(part).stream()
+    private List<Interval> down(Dossier part) {
+        return stopped(part).stream()
                 .filter(time -> time.overlaps(active))
                 .map(time -> time.within(new Interval(active.get(0).fromNanos(), SimTime.NEVER)))
                 .toList();
+    }
 
-        down.stream().filter(time -> time.toNanos() == part.endNanos()).forEach(open::add);
-        asked.forEach((client, operations) -> {
-            ClientOutages found = new ClientOutages(client, operations, down, part);
+    private void add(NodeId client, List<ClientOutages> shards) {
+        for (ClientOutages found : shards) {
             byClient.computeIfAbsent(client, unused -> new ArrayList<>())
-                    .addAll(union(down, found.outages));
+                    .addAll(union(found.down, found.outages));
             unavailable
                     .computeIfAbsent(client, unused -> new ArrayList<>())
-                    .addAll(union(down, found.unavailable()));
+                    .addAll(union(found.down, found.unavailable(shards)));
             observed.computeIfAbsent(client, unused -> new ArrayList<>()).addAll(found.observed());
             open.addAll(found.open);
-        });
+        }
     }
 
     private static List<Interval> union(List<Interval> some, List<Interval> others) {

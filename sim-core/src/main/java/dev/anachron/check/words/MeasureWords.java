@@ -71,7 +71,7 @@ public record MeasureWords(String noun, String singular, String clause) {
         amount("fresh-at.(.+)", "share of fresh reads $1 after a write", "");
         amount("fresh-after.(p9+).swept", "$1 of the time until probing reads are fresh", "");
         amount("fresh-after.(p9+).*", "$1 of the time until reads are fresh", "");
-        amount("within-versions.1", "share of reads of the latest version", "");
+        amount("within-versions.1", "share of fresh reads", "");
         amount("within-versions.(.+)", "share of reads of the latest $1 versions", "");
         amount("probe.(read|write).(.+)", "$2 of the probe's $1 latency", "");
         for (String among : List.of("sent", "offered")) {

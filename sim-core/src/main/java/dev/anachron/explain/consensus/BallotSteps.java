@@ -133,6 +133,9 @@ public final class BallotSteps {
                 .map(Map.Entry::getKey)
                 .orElse(ballot(decision));
         List<NodeId> acceptors = List.copyOf(byBallot.getOrDefault(best, new TreeSet<>()));
-        return new Quorum(decision.atNanos(), decision, best, acceptors, facts.nodes());
+        List<NodeId> liars = facts.byzantineAt(decision.atNanos())
+                .filter(node -> !acceptors.contains(node))
+                .toList();
+        return new Quorum(decision.atNanos(), decision, best, acceptors, liars, facts.nodes());
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.explain.ConsensusClaim.Members;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -58,6 +59,16 @@ public record NodeFacts(Dossier part) {
                 .filter(message -> message.number() == noted.cause())
                 .findFirst()
                 .filter(message -> part.shard().nodes().contains(message.from()));
+    }
+
+    public Stream<NodeId> byzantineAt(long nanos) {
+        return part.timeline().faults().stream()
+                .filter(fault -> fault.contains(nanos))
+                .map(fault -> fault.began().description())
+                .filter(fault -> fault.type() == FaultType.BYZANTINE && fault.lies())
+                .flatMap(fault -> fault.parties().stream())
+                .filter(part.shard().nodes()::contains)
+                .distinct();
     }
 
     public boolean crashedBetween(NodeId node, long sinceNanos, long untilNanos) {

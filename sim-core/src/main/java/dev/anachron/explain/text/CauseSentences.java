@@ -132,7 +132,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         } else if (claim instanceof Copy.Behind behind) {
             return after(
                     behind.node(),
-                    "answered before it had " + (behind.logged() ? "applied" : "received")
+                    "answered before it had " + (behind.logged() ? "applied" : "stored")
                             + " the write");
         } else if (claim instanceof Copy.Lacked lacked) {
             return after(lacked.node(), "answered from a copy that lacked the write");

@@ -227,7 +227,15 @@ record ConsensusSentences(Notation say) {
                 + (quorum.acceptors().isEmpty()
                         ? "No node had accepted it"
                         : (quorum.byMinority() ? "Only " : "") + say.names(quorum.acceptors())
-                                + " had accepted it" + where);
+                                + " had accepted it" + where)
+                + liars(quorum);
+    }
+
+    private String liars(Quorum quorum) {
+        return quorum.byMinority() && !quorum.liars().isEmpty()
+                ? ", but " + say.names(quorum.liars()) + " could lie about "
+                        + (quorum.liars().size() == 1 ? "its vote" : "their votes")
+                : "";
     }
 
     private String disagreed(Disagreed two) {

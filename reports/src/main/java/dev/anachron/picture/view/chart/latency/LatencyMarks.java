@@ -110,6 +110,9 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                     ? "no requests to measure"
                     : "all " + Digits.grouped(sent) + " answered";
         }
+        if (unanswered == 0) {
+            return Digits.grouped(failed) + " of " + Digits.grouped(sent) + " failed";
+        }
         return Digits.grouped(unanswered) + " of " + Digits.grouped(sent) + " unanswered"
                 + (failed == 0 ? "" : "; " + Digits.grouped(failed) + "\u00a0failed");
     }
