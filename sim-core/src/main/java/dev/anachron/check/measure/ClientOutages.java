@@ -161,19 +161,15 @@ final class ClientOutages {
     /**
      * The times that count against availability. Rare requests are a sample that misses some outages, so each moment
      * between two counts like the nearer one.
-     *
-     * @param shards what the same client found on all shards, since only the whole workload can be rare
      */
-    List<Interval> unavailable(List<ClientOutages> shards) {
+    List<Interval> unavailable(boolean asksRarely) {
         if (workload.nanos() == 0) {
             return IntStream.range(0, requests.size())
                     .filter(i -> countsAsMissed(requests.get(i)))
                     .mapToObj(this::stepTime)
                     .toList();
         }
-        if (outages.isEmpty()
-                || requests.stream().noneMatch(Operation::ok)
-                || !asksRarely(shards)) {
+        if (outages.isEmpty() || !asksRarely || requests.stream().noneMatch(Operation::ok)) {
             return outages;
         }
         List<Interval> times = new ArrayList<>();
@@ -194,18 +190,19 @@ final class ClientOutages {
         return times;
     }
 
-    /** Whether the mean pause of its workload outlasts the deadline. */
-    private boolean asksRarely(List<ClientOutages> shards) {
+    /** Whether the mean pause between a client's requests to all shards outlasts its deadline. */
+    static boolean asksRarely(List<ClientOutages> shards) {
+        ClientOutages any = shards.get(0);
         long lastCallNanos = shards.stream()
                 .flatMap(shard -> shard.requests.stream())
                 .mapToLong(Operation::invokedNanos)
                 .max()
                 .orElse(0);
-        Interval asking = new Interval(0, lastCallNanos).within(workload);
+        Interval asking = new Interval(0, lastCallNanos).within(any.workload);
         long busyNanos =
                 shards.stream().mapToLong(shard -> shard.busyNanos(asking)).sum();
         int count = shards.stream().mapToInt(shard -> shard.requests.size()).sum();
-        return (asking.nanos() - busyNanos) / count >= deadlineNanos;
+        return count > 0 && (asking.nanos() - busyNanos) / count >= any.deadlineNanos;
     }
 
     private long busyNanos(Interval window) {

@@ -87,12 +87,13 @@ public final class Outages {
     }
 
     private void add(NodeId client, List<ClientOutages> shards) {
+        boolean asksRarely = ClientOutages.asksRarely(shards);
         for (ClientOutages found : shards) {
             byClient.computeIfAbsent(client, unused -> new ArrayList<>())
                     .addAll(union(found.down, found.outages));
             unavailable
                     .computeIfAbsent(client, unused -> new ArrayList<>())
-                    .addAll(union(found.down, found.unavailable(shards)));
+                    .addAll(union(found.down, found.unavailable(asksRarely)));
             observed.computeIfAbsent(client, unused -> new ArrayList<>()).addAll(found.observed());
             open.addAll(found.open);
         }
