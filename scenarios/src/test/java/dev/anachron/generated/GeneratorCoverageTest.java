@@ -22,7 +22,9 @@ class GeneratorCoverageTest {
     private static final int SCENARIOS_AT_MOST = 20_000;
 
     /** These scenarios have the rarest words. If the generator changes, the test only takes longer. */
-    private static final int[] FIRST = {843, 935, 1093, 1461, 1612, 2573, 12414};
+    private static final int[] FIRST = {
+        310, 351, 409, 430, 433, 443, 446, 508, 519, 722, 811, 1493, 1833, 2464, 4996
+    };
 
     /** Only programs serve these, and a scenario cannot name a program. MaelstromTest runs their workloads. */
     private static final List<String> FOR_PROGRAMS =
