@@ -17,7 +17,6 @@ import dev.anachron.search.sweep.Experiment;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,29 +111,30 @@ class LessonTest {
             scripts.put(
                     lesson.scenario(), LessonScript.read(Objects.requireNonNull(lesson.steps())));
         }
+        List<String> all = List.copyOf(scripts.keySet());
+        List<String> names = Golden.isRewritten() ? all : Sample.of(all, 3);
         try (SiteFolder files = SiteFolder.begin(folder.resolve("site"))) {
             Site site = new Site(
                     files,
                     folder,
                     "test",
-                    new SiteMap(
-                            course, List.copyOf(scripts.keySet()), List.of(), List.of(), scripts),
+                    new SiteMap(course, all, List.of(), List.of(), scripts),
                     "");
             site.write("price-of-distance", Experiment.of(library.find("price-of-distance")));
-            for (var script : scripts.entrySet()) {
-                assertThat(site.write(script.getKey(), script.getValue()))
-                        .as(script.getKey())
+            for (String name : names) {
+                assertThat(site.write(name, Objects.requireNonNull(scripts.get(name))))
+                        .as(name)
                         .isEqualTo(Judgement.Outcome.MET);
             }
             site.finish(List.of(), null);
         }
         List<String> cards = new ArrayList<>();
         List<String> flaws = new ArrayList<>();
-        for (String name : scripts.keySet()) {
+        for (String name : names) {
             try (Opened opened = screen.open(
                     folder.resolve("site").resolve(SiteMap.lessonPage(name)), "", phone())) {
-                cards.add("# " + name);
-                cards.addAll(Student.finishLesson(opened.ready()));
+                cards.add("# " + name + "\n"
+                        + String.join("\n", Student.finishLesson(opened.ready())));
                 flaws.add(opened.page().evaluate(FLAWS).toString());
             }
         }
@@ -143,9 +143,13 @@ class LessonTest {
             Files.write(stored, cards);
         }
         assertThat(flaws).containsOnly("");
-        assertThat(stored)
-                .usingCharset(StandardCharsets.UTF_8)
-                .hasContent(String.join("\n", cards));
+        List<String> lessons =
+                List.of(String.join("\n", Files.readAllLines(stored)).split("\n(?=# )", -1));
+        assertThat(lessons).hasSameSizeAs(all);
+        assertThat(cards)
+                .isEqualTo(names.stream()
+                        .map(name -> lessons.get(all.indexOf(name)))
+                        .toList());
         try (Opened opened =
                 screen.open(folder.resolve("site/experiments/price-of-distance.html"))) {
             opened.isAccessible();

@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -253,6 +254,7 @@ class HostedLibraryTest {
                 "Set<Object> set = Collections.newSetFromMap(new IdentityHashMap<>()); set.add(Mood.GLAD); set.add(Mood.SAD);",
                 "Set<?> set = (Set<?>) Set.class.getMethod(\"of\", Object.class, Object.class).invoke(null, 1, 2);"
             })
+    @Sample.OneRowIn(2)
     void verifyFindsAnOrderThatDependsOnTheProcess(String deed) throws IOException {
         release("1.0", deed + " greeting.release = set.toString();");
         assertThat(anachron("verify", "greeter-1.0.jar")).as(said).isOne();

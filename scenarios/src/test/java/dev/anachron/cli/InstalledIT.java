@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What people do first: unpack a package or clone the sources, and start the script. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
-@Sample.OneTestIn(2)
+@Sample.OneTestIn(4)
 class InstalledIT {
     private static final Path PACKAGE = Path.of(System.getProperty("anachron.package", ""));
 

@@ -3,6 +3,7 @@ package dev.anachron.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.anachron.Sample;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measurement;
@@ -59,6 +60,7 @@ class FailingSettingsTest {
             sweep-knee         | 2  | number of nodes                       | false
             dethroned-leader   | 2  | > 300 ms & --variant local            | true
             """)
+    @Sample.OneRowIn(3)
     void theAnswerHidesNothing(String name, int seeds, String said, boolean marked)
             throws Exception {
         SweepRun sweep = SweepRun.of(folder, yaml(name), "--seeds", "1.." + seeds);

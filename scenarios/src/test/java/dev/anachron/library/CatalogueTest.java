@@ -2,6 +2,7 @@ package dev.anachron.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -47,6 +48,7 @@ class CatalogueTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @Sample.OneRowIn(3)
     void whatIsWrittenBesideAResultMakesItAgain(String name) throws Exception {
         Loaded loaded = load(LIBRARY.find(name), Overrides.NONE);
         Loaded again = load(new Source(name, loaded.resolvedYaml()), Overrides.NONE);

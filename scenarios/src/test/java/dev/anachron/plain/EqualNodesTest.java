@@ -3,6 +3,7 @@ package dev.anachron.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.Sample;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
@@ -111,6 +112,7 @@ class EqualNodesTest {
 
     @ParameterizedTest
     @MethodSource("replicatedStores")
+    @Sample.OneRowIn(3)
     void exchangingTwoEqualNodesChangesNoMean(String store) throws Exception {
         List<String> equal =
                 store.matches(".*(zab|zookeeper)") ? List.of("n1", "n2") : List.of("n2", "n3");

@@ -2,6 +2,7 @@ package dev.anachron.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -109,6 +110,7 @@ class EveryLevelTest {
 
     @ParameterizedTest(name = "{0} at {1}")
     @MethodSource("levels")
+    @Sample.OneRowIn(3)
     void theOutcomesAreThoseOfTheTextbook(String store, String level, List<String> expected)
             throws Exception {
         assertThat(outcomes(store, level, List.of("n1", "n2", "n3"), "n1, n2, n3"))

@@ -3,6 +3,7 @@ package dev.anachron.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.Sample;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
@@ -71,6 +72,7 @@ class IsolationTest {
         isolation: serializable, decisions: replicated       | strict-serializable       |
         isolation: snapshot-isolation, decisions: replicated | strong-snapshot-isolation | repeatable-read
         """)
+    @Sample.OneRowIn(3)
     void aLevelIsKeptAndNoMore(String settings, String kept, String broken) throws Exception {
         List<String> wrong = new ArrayList<>();
         boolean breaks = false;

@@ -37,6 +37,11 @@ class SparkSweepIT {
               read-index: { cluster.settings.reads: read-index }
             """;
 
+    /** Only the tests outside the sample need a sweep that lasts until an executor dies. */
+    private static final int SEEDS = Boolean.getBoolean("anachron.sample") ? 30 : 300;
+
+    private static final String RUNS = 4 * SEEDS + " runs";
+
     @TempDir
     private static Path folder;
 
@@ -47,13 +52,14 @@ class SparkSweepIT {
         Files.writeString(folder.resolve("far-away.yaml"), SCENARIO);
         Files.writeString(folder.resolve("rtt.csv"), "1ms\n2ms\n2ms\n9ms\n");
         try (Program here = Program.anachron(folder, arguments("here"))) {
-            assertThat(here.end()).contains("far-away, seeds 1..300: 1200 runs");
+            assertThat(here.end()).contains("far-away, seeds 1.." + SEEDS + ": " + RUNS);
         }
         expected = files("here");
     }
 
     private static String[] arguments(String out, String... more) {
-        List<String> all = new ArrayList<>(List.of("sweep", "far-away.yaml", "--seeds", "1..300"));
+        List<String> all =
+                new ArrayList<>(List.of("sweep", "far-away.yaml", "--seeds", "1.." + SEEDS));
         all.addAll(List.of("--set", "cluster.nodes=3,5", "--out", out));
         all.addAll(Arrays.asList(more));
         return all.toArray(String[]::new);
@@ -75,7 +81,7 @@ class SparkSweepIT {
     void onTheProcessorsOfThisMachine() throws Exception {
         String[] arguments = arguments("local", "--engine", "spark", "--master", "local[2]");
         try (Program sweep = Program.anachron(folder, arguments)) {
-            assertThat(sweep.end()).contains("ran 1200 runs");
+            assertThat(sweep.end()).contains("ran " + RUNS);
         }
         assertThat(files("local")).isEqualTo(expected);
     }
@@ -93,7 +99,7 @@ class SparkSweepIT {
                 Thread.sleep(10);
             }
             cluster.executors().get(0).destroyForcibly();
-            assertThat(sweep.end()).contains("Lost executor").contains("ran 1200 runs");
+            assertThat(sweep.end()).contains("Lost executor").contains("ran " + RUNS);
         }
         assertThat(files("cluster")).isEqualTo(expected);
     }
@@ -158,7 +164,7 @@ class SparkSweepIT {
                 Program.ANACHRON.toString()));
         all.addAll(Arrays.asList(arguments("submitted", "--engine", "spark")));
         try (Program sweep = Program.ofSpark(folder, all.toArray(String[]::new))) {
-            assertThat(sweep.end()).contains("ran 1200 runs");
+            assertThat(sweep.end()).contains("ran " + RUNS);
         }
         assertThat(files("submitted")).isEqualTo(expected);
     }

@@ -3,6 +3,7 @@ package dev.anachron.cli.maelstrom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
@@ -59,6 +60,7 @@ class MaelstromTest {
                 "txn-rw-register | committed at n",
                 "txn-list-append | incompatible order"
             })
+    @Sample.OneRowIn(3)
     void eachWorkloadTellsARightNodeFromAWrongOne(String workload, String reason) {
         Ran right = python("-w " + workload);
         assertThat(right.out()).as(right.err()).endsWith("Valid.\n");

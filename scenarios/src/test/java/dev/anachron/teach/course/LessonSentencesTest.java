@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.anachron.Sample;
 import dev.anachron.answer.Answer;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
@@ -52,6 +53,7 @@ class LessonSentencesTest {
 
     @ParameterizedTest
     @MethodSource("lessons")
+    @Sample.OneRowIn(3)
     void noSentenceOfTheAuthorContradictsTheRun(String lesson) throws Exception {
         Source source = new Library().find(lesson);
         Scenario written = ScenarioLoader.load(source, Overrides.NONE).scenario();

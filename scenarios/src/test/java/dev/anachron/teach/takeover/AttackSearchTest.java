@@ -2,6 +2,7 @@ package dev.anachron.teach.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.base.SimTime;
 import dev.anachron.library.Library;
 import dev.anachron.load.course.Challenge;
@@ -43,6 +44,7 @@ class AttackSearchTest {
                 // The first of two concurrent writers wins
                 "lost-update; isolation="
             })
+    @Sample.OneRowIn(3)
     void everyOtherChoiceIsBeatenOrStopsServing(String scenario, String remedy) throws Exception {
         Library library = new Library();
         ChallengePage page = ChallengePage.all(

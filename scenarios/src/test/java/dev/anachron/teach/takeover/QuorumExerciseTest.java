@@ -2,6 +2,7 @@ package dev.anachron.teach.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
 import dev.anachron.base.SimTime;
 import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
@@ -37,6 +38,7 @@ class QuorumExerciseTest {
         "5, blocking, false",
         "5, none, true"
     })
+    @Sample.OneRowIn(5)
     void onlyOverlappingQuorumsAreAccepted(int nodes, String repair, boolean oneNodeEach)
             throws Exception {
         String sizes = IntStream.rangeClosed(2, nodes).boxed().toList().toString();
