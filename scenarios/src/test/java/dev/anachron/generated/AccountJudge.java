@@ -5,8 +5,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.requests.RequestAccount;
-import dev.anachron.client.Client;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ClientTimer;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
@@ -67,7 +67,7 @@ final class AccountJudge implements Judge {
                 .collect(Collectors.toSet());
         for (TraceEvent event : result.run().trace().events()) {
             if (event instanceof TraceEvent.TimerFired fired) {
-                if (fired.timer() instanceof Client.Arrival) {
+                if (fired.timer() instanceof ClientTimer.Arrival) {
                     ticks.remove(fired.cause());
                 } else if (atRate.contains(fired.node())
                         && fired.timer().text().equals("NextOperation")

@@ -12,10 +12,10 @@ import dev.anachron.fault.link.Corrupt;
 import dev.anachron.fault.link.Delay;
 import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.Hold;
+import dev.anachron.fault.link.LinkEffect;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
-import dev.anachron.fault.link.Trouble;
 import dev.anachron.fault.partition.CutLinks;
 import dev.anachron.fault.partition.Partition;
 import dev.anachron.fault.partition.Shaped;
@@ -125,7 +125,7 @@ class NetworkTest {
                 Arguments.of("crash: region:eu", new Crash(List.of("n1"))));
     }
 
-    private static Fault on(Filter filter, Trouble trouble) {
+    private static Fault on(Filter filter, LinkEffect trouble) {
         return new LinkFault(filter, trouble);
     }
 

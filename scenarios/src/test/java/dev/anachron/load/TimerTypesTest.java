@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.anachron.base.Description;
-import dev.anachron.client.Client;
+import dev.anachron.client.ClientTimer;
 import dev.anachron.load.section.MessageTypes;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.spi.Message;
@@ -63,7 +63,7 @@ class TimerTypesTest {
     @Test
     void timersOfClientsAreKnown() {
         assertThat(timers("dev.anachron.client"))
-                .containsExactlyInAnyOrderElementsOf(MessageTypes.names(Client.TIMERS));
+                .containsExactlyInAnyOrderElementsOf(MessageTypes.names(ClientTimer.ALL));
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * @param reach the nodes of each shard that it can reach
  * @param services how clients use each shard
  * @param exists whether the run has a node or client of this name
- * @param turns divides the clients among equally near nodes
+ * @param roundRobin divides the clients among equally near nodes
  */
 public record ClientContext(
         RandomStream random,
@@ -34,7 +34,7 @@ public record ClientContext(
         Reach reach,
         Function<Shard, Service> services,
         Predicate<NodeId> exists,
-        Turns turns) {
+        RoundRobin roundRobin) {
 
     /** The interface of the nodes that keep an object. */
     Service service(String key) {

@@ -48,9 +48,7 @@ import org.jspecify.annotations.Nullable;
  * learns of that when it is connected again. Its server answers its questions from its own copy, if wanted after a sync.
  */
 public final class SessionClient implements Node {
-    private static final Timer JOIN = new Client.NextOperation();
-    private static final Timer RETRY_DUE = new Client.RetryDue();
-    private static final Timer WORK_DONE = new Client.WorkDone();
+    private static final Timer JOIN = ClientTimer.NEXT_OPERATION;
     private static final Timer ALIVE_DUE = new AliveDue();
     private static final int THIRDS = 3;
 
@@ -182,7 +180,7 @@ public final class SessionClient implements Node {
         link = Link.CONNECTED;
         timeoutNanos = message.timeoutNanos();
         told.clear();
-        out.cancelTimer(RETRY_DUE);
+        out.cancelTimer(ClientTimer.RETRY_DUE);
         out.setTimer(ALIVE_DUE, timeoutNanos / THIRDS);
         if (first) {
             recipe.joined(context(out));
@@ -201,7 +199,7 @@ public final class SessionClient implements Node {
             return; // until the retry timer asks again
         }
         waiting = null;
-        out.cancelTimer(RETRY_DUE);
+        out.cancelTimer(ClientTimer.RETRY_DUE);
         see(done.position());
         ZnodeRequest asked = (ZnodeRequest) current.command();
         if (asked.verb() == Verb.OPEN) {
@@ -270,13 +268,13 @@ public final class SessionClient implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Client.NextOperation) {
+        if (timer instanceof ClientTimer.NextOperation) {
             open(out);
-        } else if (timer instanceof Client.RetryDue) {
+        } else if (timer instanceof ClientTimer.RetryDue) {
             onRetryDue(out);
         } else if (timer instanceof AliveDue) {
             onAliveDue(out);
-        } else if (timer instanceof Client.WorkDone) {
+        } else if (timer instanceof ClientTimer.WorkDone) {
             recipe.worked(context(out));
             askNext(out);
         }
@@ -341,7 +339,7 @@ public final class SessionClient implements Node {
         waiting = request;
         out.send(server(), request);
         out.waits(settings.id(), answer);
-        out.setTimer(RETRY_DUE, settings.retryNanos());
+        out.setTimer(ClientTimer.RETRY_DUE, settings.retryNanos());
     }
 
     private void connect(Outbox out) {
@@ -351,16 +349,16 @@ public final class SessionClient implements Node {
         link = Link.CONNECTING;
         out.send(server(), new Connect(session(), seen, watches, connections));
         out.waits(settings.id(), connection);
-        out.setTimer(RETRY_DUE, settings.retryNanos());
+        out.setTimer(ClientTimer.RETRY_DUE, settings.retryNanos());
     }
 
     /** What was asked and not answered may have happened. */
     private void forget(Outbox out) {
         waiting = null;
         questions.clear();
-        out.cancelTimer(RETRY_DUE);
+        out.cancelTimer(ClientTimer.RETRY_DUE);
         out.cancelTimer(ALIVE_DUE);
-        out.cancelTimer(WORK_DONE);
+        out.cancelTimer(ClientTimer.WORK_DONE);
     }
 
     private void disconnect(Outbox out) {
@@ -432,7 +430,7 @@ public final class SessionClient implements Node {
 
             @Override
             public void work(long nanos) {
-                out.setTimer(WORK_DONE, nanos);
+                out.setTimer(ClientTimer.WORK_DONE, nanos);
             }
 
             @Override

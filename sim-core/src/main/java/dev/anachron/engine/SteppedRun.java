@@ -78,12 +78,12 @@ public final class SteppedRun {
         long nanos = SimTime.NEVER;
 
         @Override
-        public void befell(Flight flight, DeliveryDecision fate, LinkRule by, int fault) {
-            kernel.recorder.faults.count(fault, fate.effect());
+        public void onDecision(Flight flight, DeliveryDecision decision, LinkRule by, int fault) {
+            kernel.recorder.faults.count(fault, decision.effect());
         }
 
         @Override
-        public void arrives(Flight flight) {
+        public void onPassed(Flight flight) {
             nanos = flight.nanos();
         }
     }

@@ -50,7 +50,7 @@ public interface World {
     List<Envelope> inFlight();
 
     /** Drops, holds or duplicates a message in flight. */
-    void intercept(Envelope message, DeliveryDecision fate);
+    void intercept(Envelope message, DeliveryDecision decision);
 
     /** Lets the message go on that this fault has intercepted and held. It passes the rules again. */
     void release();
@@ -113,10 +113,10 @@ public interface World {
     void betrayNoMore(NodeId node);
 
     /** The access to the node's disk. */
-    DiskHand disk(NodeId node);
+    DiskControl disk(NodeId node);
 
     /** The access to the node's clocks. */
-    ClockHand clock(NodeId node);
+    ClockControl clock(NodeId node);
 
     /** Runs an action after this time, unless this fault has ended by then. */
     void after(long nanos, Runnable action);

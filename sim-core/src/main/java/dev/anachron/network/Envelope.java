@@ -24,7 +24,7 @@ public record Envelope(long id, NodeId from, NodeId to, Message message, long at
         return ofRule.child(from + "→" + to + (copy == 0 ? "" : " copy"));
     }
 
-    /** This message as rules see it: they know a client, and not its single connections. */
+    /** This message as rules see it: a connection of an open client has the name of that client. */
     Envelope betweenOwners() {
         NodeId sender = from.owner();
         NodeId receiver = to.owner();

@@ -16,7 +16,7 @@ public record Flight(Envelope envelope, long latencyNanos, long extraNanos, bool
         this(envelope, latencyNanos, 0, true);
     }
 
-    /** The whole time that it needs. */
+    /** The time from sending to arrival. */
     public long nanos() {
         return SimTime.plus(latencyNanos, extraNanos);
     }
@@ -24,9 +24,9 @@ public record Flight(Envelope envelope, long latencyNanos, long extraNanos, bool
     /** This message, sent again at this instant. */
     public Flight again(long atNanos) {
         Envelope old = envelope;
-        Envelope anew =
+        Envelope resent =
                 new Envelope(old.id(), old.from(), old.to(), old.message(), atNanos, old.copy());
-        return new Flight(anew, latencyNanos, extraNanos, inOrder);
+        return new Flight(resent, latencyNanos, extraNanos, inOrder);
     }
 
     Flight delayed(DeliveryDecision.Delay delay) {

@@ -38,7 +38,7 @@ public final class Link {
         return latency.sampleNanos(random);
     }
 
-    /** When a message arrives that no rule affects. The link may keep the order. */
+    /** The time of arrival after this latency. On a FIFO link, that is never before the previous message. */
     public long arrivalNanos(long sentNanos, long latencyNanos) {
         long arrivalNanos = SimTime.plus(sentNanos, latencyNanos);
         if (fifo) {

@@ -24,10 +24,10 @@ public final class Network {
          *
          * @param owner the number that was given with the rule
          */
-        void befell(Flight flight, DeliveryDecision fate, LinkRule by, int owner);
+        void onDecision(Flight flight, DeliveryDecision decision, LinkRule by, int owner);
 
         /** The message has passed all rules. */
-        void arrives(Flight flight);
+        void onPassed(Flight flight);
     }
 
     public Network(Topology topology, RandomStream random) {
@@ -38,7 +38,7 @@ public final class Network {
     /**
      * Installs a rule after the present ones, unless it comes first.
      *
-     * @param owner a number for the carrier, which learns from it whose rule affects a message
+     * @param owner the number of the fault that installs it, which the carrier gets with each of its decisions
      */
     public void install(LinkRule rule, int owner) {
         rules.add(rule.comesFirst() ? 0 : rules.size(), new Installed(rule, owner));
@@ -88,25 +88,28 @@ public final class Network {
         boolean spared = false;
         for (int i = place; i < rules.size(); i++) {
             Installed installed = rules.get(i);
-            DeliveryDecision fate = installed.rule.decide(flight.envelope().betweenOwners());
-            if (fate == null || spared) {
-                continue; // it has drawn, so that its later draws stay the same
+            // A rule is asked even about a spared message, so that sparing does not shift the
+            // rule's random numbers.
+            DeliveryDecision decision = installed.rule.decide(flight.envelope().betweenOwners());
+            if (decision == null || spared) {
+                continue;
             }
-            carrier.befell(flight, fate, installed.rule, installed.owner);
-            if (fate instanceof DeliveryDecision.Drop || fate instanceof DeliveryDecision.Hold) {
+            carrier.onDecision(flight, decision, installed.rule, installed.owner);
+            if (decision instanceof DeliveryDecision.Drop
+                    || decision instanceof DeliveryDecision.Hold) {
                 return;
-            } else if (fate instanceof DeliveryDecision.Delay delay) {
+            } else if (decision instanceof DeliveryDecision.Delay delay) {
                 flight = flight.delayed(delay);
-            } else if (fate instanceof DeliveryDecision.Spare spare) {
+            } else if (decision instanceof DeliveryDecision.Spare spare) {
                 flight = flight.spared(spare);
                 spared = true;
-            } else if (fate instanceof DeliveryDecision.Alter alter) {
+            } else if (decision instanceof DeliveryDecision.Alter alter) {
                 flight = flight.altered(alter);
-            } else if (fate instanceof DeliveryDecision.Duplicate twice && !twice.isHeld()) {
+            } else if (decision instanceof DeliveryDecision.Duplicate twice && !twice.isHeld()) {
                 pass(flight, i + 1, carrier);
                 flight = flight.copied(twice.laterNanos());
             }
         }
-        carrier.arrives(flight);
+        carrier.onPassed(flight);
     }
 }

@@ -17,9 +17,9 @@ import dev.anachron.fault.disk.DiskFault;
 import dev.anachron.fault.disk.PowerCut;
 import dev.anachron.fault.link.Delay;
 import dev.anachron.fault.link.Hold;
+import dev.anachron.fault.link.LinkEffect;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.fault.link.Loss;
-import dev.anachron.fault.link.Trouble;
 import dev.anachron.fault.partition.CutLinks;
 import dev.anachron.fault.partition.Partition;
 import dev.anachron.fault.partition.Shaped;
@@ -93,7 +93,7 @@ class FaultsOverlapTest {
         return new ClockFault(N1, trouble, Back.STAY);
     }
 
-    private static Fault links(Trouble trouble) {
+    private static Fault links(LinkEffect trouble) {
         return new LinkFault(Filter.between(List.of("c1"), N1), trouble);
     }
 

@@ -14,11 +14,11 @@ import dev.anachron.fault.link.Delay;
 import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.Hold;
 import dev.anachron.fault.link.Intercept;
+import dev.anachron.fault.link.LinkEffect;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
 import dev.anachron.fault.link.Spare;
-import dev.anachron.fault.link.Trouble;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Response;
@@ -63,7 +63,7 @@ class LinkFaultEffectTest {
         return Simulation.run(setups.build(), 1);
     }
 
-    private static Fault all(Trouble trouble) {
+    private static Fault all(LinkEffect trouble) {
         return new LinkFault(EVERYTHING, trouble);
     }
 
@@ -316,7 +316,7 @@ class LinkFaultEffectTest {
     /** One in four of 1,500 messages, give or take five standard deviations. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("shares")
-    void aShareOfTheMessagesIsConcerned(Trouble trouble, String effect) {
+    void aShareOfTheMessagesIsConcerned(LinkEffect trouble, String effect) {
         Setups setups = Setups.of(new Echo(), 2)
                 .latency(TEN_MILLIS)
                 .handler(0)

@@ -13,10 +13,10 @@ import dev.anachron.fault.link.Corrupt;
 import dev.anachron.fault.link.Delay;
 import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.Hold;
+import dev.anachron.fault.link.LinkEffect;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
-import dev.anachron.fault.link.Trouble;
 import dev.anachron.fault.partition.Partition;
 import dev.anachron.fault.partition.Shaped;
 import dev.anachron.fault.process.Crash;
@@ -114,7 +114,7 @@ public final class RandomFaults {
         List<String> from = random.chance(0.5) ? everybody : List.of("leader");
         List<String> to = random.chance(0.5) ? everybody : List.of("minority");
         Latency late = Latency.pareto(SimTime.millis(5), 0.8);
-        Trouble trouble = switch (random.nextInt(8)) {
+        LinkEffect trouble = switch (random.nextInt(8)) {
             case 0 -> new Loss(0.3, 4);
             case 1 -> new Duplicate(0.5, late);
             case 2 -> new Reorder(0.5, new Settings.Range(0, SimTime.millis(200)));

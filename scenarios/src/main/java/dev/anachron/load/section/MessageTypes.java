@@ -1,7 +1,7 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Latency;
-import dev.anachron.client.Client;
+import dev.anachron.client.ClientTimer;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
@@ -44,7 +44,7 @@ public final class MessageTypes {
         return new MessageTypes(
                 problems,
                 both(ofNodes(protocol), OF_CLIENTS),
-                both(names(protocol.timers()), names(Client.TIMERS)));
+                both(names(protocol.timers()), names(ClientTimer.ALL)));
     }
 
     private static List<String> both(List<String> ofNodes, List<String> ofClients) {

@@ -106,7 +106,7 @@ public final class Omissions {
                         setup.network().single().values().stream().map(Quality::loss),
                         setup.faults().stream()
                                 .map(one -> one.fault() instanceof LinkFault link
-                                                && link.trouble() instanceof Loss loss
+                                                && link.effect() instanceof Loss loss
                                         ? loss.share()
                                         : 0.0))
                 .flatMap(shares -> shares)

@@ -72,8 +72,8 @@ final class Contradiction {
      *
      * @param found the result of the search, which was illegal
      */
-    static List<Call> within(Schedule schedule, Found found) {
-        List<Call> calls = schedule.calls();
+    static List<Call> within(EncodedCalls encoded, Found found) {
+        List<Call> calls = encoded.calls();
         long endNanos = calls.stream()
                 .filter(call -> call.operation() == found.stuck())
                 .findFirst()
@@ -84,7 +84,7 @@ final class Contradiction {
                 .map(call -> call.returnedNanos() > endNanos ? call.pending() : call)
                 .toList());
         long budget = LEAST_BUDGET + PATIENCE * found.explored();
-        Contradiction contradiction = new Contradiction(schedule.effects(), prefix, budget);
+        Contradiction contradiction = new Contradiction(encoded.effects(), prefix, budget);
         contradiction.forgetThePast();
         return contradiction.shrink();
     }
@@ -224,7 +224,7 @@ final class Contradiction {
      * The calls that had not ended before a moment. Those that are no part of the contradiction
      * lose their outcome.
      */
-    private Schedule relaxedSince(long atNanos) {
+    private EncodedCalls relaxedSince(long atNanos) {
         List<Call> candidate = new ArrayList<>(kept.length);
         int[] does = new int[kept.length];
         for (int i = 0; i < kept.length; i++) {
@@ -237,15 +237,15 @@ final class Contradiction {
             }
         }
         return plain
-                ? Schedule.of(effects, Call.binding(candidate))
-                : Schedule.of(effects, candidate, Arrays.copyOf(does, candidate.size()));
+                ? EncodedCalls.of(effects, Call.binding(candidate))
+                : EncodedCalls.of(effects, candidate, Arrays.copyOf(does, candidate.size()));
     }
 
     /**
      * Whether the calls are certainly illegal. If the search gives up they count as legal, and the
      * set of calls stays larger than necessary.
      */
-    private boolean illegal(List<Value> from, Schedule candidate) {
+    private boolean illegal(List<Value> from, EncodedCalls candidate) {
         if (allowance <= 0) {
             return false;
         }

@@ -115,12 +115,12 @@ final class JustInTimeSearch {
         OUT_OF_MEMORY
     }
 
-    private JustInTimeSearch(Schedule schedule, List<Value> starts, Budget budget) {
-        this.calls = schedule.calls();
+    private JustInTimeSearch(EncodedCalls encoded, List<Value> starts, Budget budget) {
+        this.calls = encoded.calls();
         this.budget = budget;
-        this.timeline = schedule.timeline();
-        this.effects = schedule.effects();
-        this.effectOf = schedule.effectOf();
+        this.timeline = encoded.timeline();
+        this.effects = encoded.effects();
+        this.effectOf = encoded.effectOf();
         this.open = new OpenCalls(timeline, effects, kinds(), calls.size());
         this.visited = open.frontier();
         this.current = open.frontier();
@@ -149,16 +149,16 @@ final class JustInTimeSearch {
     }
 
     /** Searches an order of the calls, for an object that may have any of these values before. */
-    static Found run(Schedule schedule, List<Value> starts, Budget budget) {
-        return following(ALL, schedule, starts, budget);
+    static Found run(EncodedCalls encoded, List<Value> starts, Budget budget) {
+        return following(ALL, encoded, starts, budget);
     }
 
     /**
      * Searches with at most {@code most} configurations from one return to the next. If it finds an
      * order, this is valid. If it finds none, there is none only if no configuration was left out.
      */
-    static Found following(int most, Schedule schedule, List<Value> starts, Budget budget) {
-        return new JustInTimeSearch(schedule, starts, budget).walk(most);
+    static Found following(int most, EncodedCalls encoded, List<Value> starts, Budget budget) {
+        return new JustInTimeSearch(encoded, starts, budget).walk(most);
     }
 
     private Found walk(int most) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * by one, and the verdict names the first breach of all registers. {@link Zones} decides registers
  * with unique written values, {@link UniqueQueue} decides queues that keep their order,
  * {@link GrowingCollection} decides large sets and lists that only grow, and
- * {@linkplain Widening a search} decides everything else.
+ * {@linkplain BeamSearch a search} decides everything else.
  */
 public final class Linearizable extends AbstractChecker {
     private final Budget budget;
@@ -68,7 +68,7 @@ public final class Linearizable extends AbstractChecker {
             return invalid(
                     history,
                     withFailedChanges(operations, history),
-                    schedule(operations),
+                    encode(operations),
                     Found.illegalAt(first.stuck().id()));
         }
         Map<String, List<Operation>> undecided = undecided(history, zones);
@@ -91,13 +91,13 @@ public final class Linearizable extends AbstractChecker {
             if (collection != null && collection.conflictingItems().isEmpty()) {
                 continue;
             }
-            Schedule schedule = schedule(collection == null ? operations : collection.breach());
-            Found found = Widening.run(schedule, budget);
+            EncodedCalls encoded = encode(collection == null ? operations : collection.breach());
+            Found found = BeamSearch.run(encoded, budget);
             explored += found.explored();
             if (found.illegal()) {
                 return collection == null
-                        ? invalid(history, operations, schedule, found)
-                        : invalid(history, collection, schedule, found);
+                        ? invalid(history, operations, encoded, found)
+                        : invalid(history, collection, encoded, found);
             }
             Wording seen = found.legal() ? null : byLastRead(history, operations);
             if (seen != null) {
@@ -152,9 +152,9 @@ public final class Linearizable extends AbstractChecker {
         return certain;
     }
 
-    private static Schedule schedule(List<Operation> operations) {
+    private static EncodedCalls encode(List<Operation> operations) {
         List<Call> calls = Call.of(operations);
-        return Schedule.of(new Effects(calls), calls);
+        return EncodedCalls.of(new Effects(calls), calls);
     }
 
     /** By key, the operations on objects that zones cannot decide. */
@@ -205,20 +205,20 @@ public final class Linearizable extends AbstractChecker {
      *     times than in the history
      */
     private static Verdict invalid(
-            History history, List<Operation> operations, Schedule schedule, Found found) {
+            History history, List<Operation> operations, EncodedCalls encoded, Found found) {
         return invalid(
-                history, wording(told(history, operations), schedule, found, history.words()));
+                history, wording(told(history, operations), encoded, found, history.words()));
     }
 
     /** The verdict on a breach in a large collection, in the terms of the items that matter. */
     private static Verdict invalid(
-            History history, GrowingCollection collection, Schedule schedule, Found found) {
+            History history, GrowingCollection collection, EncodedCalls encoded, Found found) {
         List<Operation> told = new ArrayList<>();
         for (Operation one : collection.breach()) {
             Operation whole = history.operation(one.id());
             told.add(one.at(whole.invokedNanos(), whole.returnedNanos()));
         }
-        Wording wording = wording(told, schedule, found, history.words());
+        Wording wording = wording(told, encoded, found, history.words());
         List<String> items = collection.conflictingItems().stream()
                 .map(Value::text)
                 .distinct()
@@ -232,10 +232,10 @@ public final class Linearizable extends AbstractChecker {
     }
 
     private static Wording wording(
-            List<Operation> told, Schedule schedule, Found found, OperationWords words) {
+            List<Operation> told, EncodedCalls encoded, Found found, OperationWords words) {
         Wording simple = Wording.simple(
                 told.stream().filter(one -> one.id() == found.stuck()).toList(), told, words);
-        return simple != null ? simple : Wording.of(core(schedule, found, told), told, words);
+        return simple != null ? simple : Wording.of(core(encoded, found, told), told, words);
     }
 
     private static Verdict invalid(History history, Wording wording) {
@@ -246,9 +246,9 @@ public final class Linearizable extends AbstractChecker {
                         .toList());
     }
 
-    private static List<Operation> core(Schedule schedule, Found found, List<Operation> told) {
+    private static List<Operation> core(EncodedCalls encoded, Found found, List<Operation> told) {
         BitSet core = new BitSet();
-        Contradiction.within(schedule, found).forEach(call -> core.set(call.operation()));
+        Contradiction.within(encoded, found).forEach(call -> core.set(call.operation()));
         return told.stream().filter(operation -> core.get(operation.id())).toList();
     }
 

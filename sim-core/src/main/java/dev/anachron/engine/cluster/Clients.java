@@ -4,8 +4,9 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.client.Client;
 import dev.anachron.client.ClientContext;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ClientTimer;
+import dev.anachron.client.RoundRobin;
 import dev.anachron.client.SessionClient;
-import dev.anachron.client.Turns;
 import dev.anachron.engine.process.ProcessContext;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.process.SimProcess;
@@ -32,7 +33,7 @@ public final class Clients {
     private final Processes processes;
     private final ProcessContext shared;
     private final HistoryRecorder history;
-    private final Turns turns;
+    private final RoundRobin roundRobin;
     private final Values values = new Values();
 
     /** How clients use each shard, by its name. */
@@ -44,7 +45,7 @@ public final class Clients {
             ProcessContext shared,
             HistoryRecorder history,
             long seed) {
-        this.turns = new Turns(seed);
+        this.roundRobin = new RoundRobin(seed);
         this.setup = setup;
         this.processes = processes;
         this.shared = shared;
@@ -69,8 +70,8 @@ public final class Clients {
         }
         for (int i = 0; i < setup.script().size(); i++) {
             ScriptStep step = setup.script().get(i);
-            Client.ScriptStep due =
-                    new Client.ScriptStep(i, step.command(), step.level(), step.asks());
+            ClientTimer.ScriptStep due =
+                    new ClientTimer.ScriptStep(i, step.command(), step.level(), step.asks());
             shared.recorder().causedBy(TraceEvent.NO_INPUT);
             processes.get(step.client()).timers.arm(due, step.atNanos());
         }
@@ -98,7 +99,7 @@ public final class Clients {
                 links.reach(plan),
                 shard -> Objects.requireNonNull(services.get(shard.name())),
                 processes::has,
-                turns);
+                roundRobin);
         process.life.start(
                 workload instanceof Recipe recipe
                         ? new SessionClient(settings, recipe, context)

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.client.Client;
 import dev.anachron.client.ClientContext;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ClientTimer;
 import dev.anachron.client.ConnectionPool;
 import dev.anachron.engine.process.ProcessContext;
 import dev.anachron.engine.process.Processes;
@@ -52,7 +53,7 @@ final class Connections implements ConnectionPool {
             return false;
         }
         SimProcess connection = idle.isEmpty() ? connect() : idle.remove();
-        connection.timers.arm(new Client.Arrival(command), connection.clock.monotonicNanos());
+        connection.timers.arm(new ClientTimer.Arrival(command), connection.clock.monotonicNanos());
         return true;
     }
 

@@ -5,8 +5,8 @@ import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Statement;
-import dev.anachron.client.Client;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ClientTimer;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.recording.HistoryRecorder;
@@ -55,7 +55,7 @@ public record FinalPhase(
             for (Command command : reads) {
                 if (shards.routers().contains(node)
                         || shards.of(command.key()).nodes().contains(node)) {
-                    Client.FinalRead read = new Client.FinalRead(number++, command, node);
+                    ClientTimer.FinalRead read = new ClientTimer.FinalRead(number++, command, node);
                     processes.get(reader).timers.arm(read, setup.finalReads().atNanos());
                 }
             }

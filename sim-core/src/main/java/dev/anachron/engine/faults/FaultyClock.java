@@ -4,10 +4,10 @@ import dev.anachron.base.ClockLine;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.SimProcess;
-import dev.anachron.fault.ClockHand;
+import dev.anachron.fault.ClockControl;
 
 /** A fault's access to the clocks of one process. All changes are in the trace. */
-record FaultyClock(FaultWorld fault, SimProcess process, EventLoop loop) implements ClockHand {
+record FaultyClock(FaultWorld fault, SimProcess process, EventLoop loop) implements ClockControl {
     @Override
     public void drift(long driftPpb) {
         process.clock.pace(driftPpb, fault.index());

@@ -4,11 +4,11 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.process.SimProcess;
-import dev.anachron.fault.DiskHand;
+import dev.anachron.fault.DiskControl;
 
 /** A fault's access to the disk of one process. */
 record FaultyDisk(FaultWorld fault, int index, SimProcess process, long nowNanos)
-        implements DiskHand {
+        implements DiskControl {
     @Override
     public void slow(Latency more) {
         process.disk.slow(index, more, random());

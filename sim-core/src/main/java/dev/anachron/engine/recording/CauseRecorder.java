@@ -43,14 +43,14 @@ public final class CauseRecorder {
     private final Map<String, String> clauses = new LinkedHashMap<>();
 
     /** A rule has affected a message that may still arrive. */
-    public void disturbed(long id, DeliveryDecision fate, int fault) {
-        if (fate instanceof DeliveryDecision.Hold) {
+    public void disturbed(long id, DeliveryDecision decision, int fault) {
+        if (decision instanceof DeliveryDecision.Hold) {
             underWay.put(id, new Disturbance(Effect.HELD, fault));
-        } else if (fate instanceof DeliveryDecision.Delay) {
+        } else if (decision instanceof DeliveryDecision.Delay) {
             underWay.putIfAbsent(id, new Disturbance(Effect.DELAYED, fault));
-        } else if (fate instanceof DeliveryDecision.Alter) {
+        } else if (decision instanceof DeliveryDecision.Alter) {
             underWay.put(id, new Disturbance(Effect.ALTERED, fault));
-        } else if (fate instanceof DeliveryDecision.Duplicate) {
+        } else if (decision instanceof DeliveryDecision.Duplicate) {
             copies.put(id, new Disturbance(Effect.DUPLICATED, fault));
         }
     }

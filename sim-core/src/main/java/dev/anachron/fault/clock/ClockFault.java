@@ -3,7 +3,7 @@ package dev.anachron.fault.clock;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
-import dev.anachron.fault.ClockHand;
+import dev.anachron.fault.ClockControl;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
@@ -172,7 +172,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     @Override
     public Strike inject(World world) {
         List<NodeId> nodes = Targets.resolve(world, targets);
-        List<ClockHand> clocks = nodes.stream().map(world::clock).toList();
+        List<ClockControl> clocks = nodes.stream().map(world::clock).toList();
         clocks.forEach(begin(world));
         String what = "clock of " + Targets.text(nodes) + " " + what();
         String clock = (trouble instanceof Drift || trouble instanceof Frozen
@@ -226,7 +226,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         return trouble instanceof Correction ? "is led back to true time" : "stands still";
     }
 
-    private Consumer<ClockHand> begin(World world) {
+    private Consumer<ClockControl> begin(World world) {
         if (trouble instanceof Drift drift) {
             return clock -> clock.drift(ppb(drift.share()));
         }
@@ -239,15 +239,15 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         if (trouble instanceof Correction correction) {
             return clock -> clock.slew(correction.ppb());
         }
-        return ClockHand::freeze;
+        return ClockControl::freeze;
     }
 
-    private static void strobe(World world, ClockHand clock, long nanos, long periodNanos) {
+    private static void strobe(World world, ClockControl clock, long nanos, long periodNanos) {
         clock.jump(nanos);
         world.after(periodNanos, () -> strobe(world, clock, -nanos, periodNanos));
     }
 
-    private void end(ClockHand clock) {
+    private void end(ClockControl clock) {
         if (trouble instanceof Drift || trouble instanceof Frozen) {
             clock.runAsBefore();
         }

@@ -4,7 +4,7 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
-import dev.anachron.fault.DiskHand;
+import dev.anachron.fault.DiskControl;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
@@ -159,11 +159,11 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     @Override
     public Strike inject(World world) {
         List<NodeId> nodes = Targets.resolve(world, targets);
-        List<DiskHand> disks = nodes.stream().map(world::disk).toList();
+        List<DiskControl> disks = nodes.stream().map(world::disk).toList();
         disks.forEach(this::befall);
         String what = "disk of " + Targets.text(nodes) + " " + what();
         Strike strike = lasts()
-                ? new Strike(what, nodes, () -> disks.forEach(DiskHand::mend))
+                ? new Strike(what, nodes, () -> disks.forEach(DiskControl::mend))
                 : Strike.instant(what, nodes);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
         Strike told = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
@@ -198,7 +198,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                 : "began to tear the last write at a power cut";
     }
 
-    private void befall(DiskHand disk) {
+    private void befall(DiskControl disk) {
         if (trouble instanceof Slow slow) {
             disk.slow(slow.more());
         } else if (trouble instanceof Stall) {

@@ -14,7 +14,7 @@ import java.util.List;
  * Limits the bandwidth of links. A message waits until those before it have left, and is lost if
  * too much already waits.
  */
-public record Bandwidth(long bytesPerSecond, long queueBytes) implements Trouble {
+public record Bandwidth(long bytesPerSecond, long queueBytes) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "bandwidth",
             "Lets each link carry so many bytes a second; messages wait in a queue, and what does not"
@@ -30,7 +30,7 @@ public record Bandwidth(long bytesPerSecond, long queueBytes) implements Trouble
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "limited to " + Throttle.text(bytesPerSecond);
     }
 

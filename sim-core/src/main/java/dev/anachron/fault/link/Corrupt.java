@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param share the probability for each message
  * @param undetected whether they arrive
  */
-public record Corrupt(double share, boolean undetected) implements Trouble {
+public record Corrupt(double share, boolean undetected) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "corrupt",
             "Damages messages: a checksum finds it and they are lost, or they arrive altered.",
@@ -48,7 +48,7 @@ public record Corrupt(double share, boolean undetected) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return undetected ? "altered unnoticed" : "damaged";
     }
 

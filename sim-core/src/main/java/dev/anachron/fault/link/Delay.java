@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param by the additional time, drawn for each message
  */
-public record Delay(Latency by) implements Trouble {
+public record Delay(Latency by) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "delay",
             "Makes messages take longer than their link takes.",
@@ -30,7 +30,7 @@ public record Delay(Latency by) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "delayed by " + FaultWords.time(by);
     }
 

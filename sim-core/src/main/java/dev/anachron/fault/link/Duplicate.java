@@ -18,7 +18,7 @@ import java.util.List;
  * @param share the probability for each message
  * @param by the additional time of the copy
  */
-public record Duplicate(double share, Latency by) implements Trouble {
+public record Duplicate(double share, Latency by) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "duplicate",
             "Delivers messages twice.",
@@ -33,7 +33,7 @@ public record Duplicate(double share, Latency by) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "duplicated";
     }
 

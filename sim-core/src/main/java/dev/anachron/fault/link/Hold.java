@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param name {@code hold} or {@code jam}
  * @param atMost the greatest number of held messages; the others pass
  */
-public record Hold(String name, long atMost) implements Trouble {
+public record Hold(String name, long atMost) implements LinkEffect {
     public static final FaultKind JAM = LinkFault.kind(
             "jam",
             "Holds all messages; when it ends they flood the receivers.",
@@ -59,7 +59,7 @@ public record Hold(String name, long atMost) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "held back" + (atMost == Long.MAX_VALUE ? "" : " (at most " + atMost + ")");
     }
 

@@ -50,9 +50,9 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
         DUPLICATE(new Duplicate(1, Latency.constant(COPY_LATER_NANOS)));
 
         @SuppressWarnings("ImmutableEnumChecker") // all three are records of values
-        private final Trouble like;
+        private final LinkEffect like;
 
-        Then(Trouble like) {
+        Then(LinkEffect like) {
             this.like = like;
         }
     }
@@ -98,7 +98,7 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
                     case HOLD -> new DeliveryDecision.Hold();
                     case DUPLICATE -> new DeliveryDecision.Duplicate(COPY_LATER_NANOS);
                 });
-        String effect = then.like.effect();
+        String effect = then.like.label();
         return new Strike(what, List.of(one.from(), one.to()), lasts() ? world::release : null)
                 .labelled("one " + message + " " + effect)
                 .told(

@@ -18,49 +18,47 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A fault of links: which messages it affects, and what it does to them. */
-public record LinkFault(Filter filter, Trouble trouble) implements Fault {
-    /** A kind of trouble that a scenario may name. */
+public record LinkFault(Filter filter, LinkEffect effect) implements Fault {
+    /** The entry in {@code Faults} for one effect on links. */
     static FaultKind kind(
             String name,
             String summary,
             List<Setting> settings,
-            Function<Settings, Trouble> trouble) {
+            Function<Settings, LinkEffect> effect) {
         return new FaultKind(
                 name,
                 summary,
                 FaultKind.Shape.LINKS,
                 settings,
                 true,
-                arguments ->
-                        new LinkFault(arguments.filter(), trouble.apply(arguments.settings())));
+                arguments -> new LinkFault(arguments.filter(), effect.apply(arguments.settings())));
     }
 
     @Override
     public FaultType type() {
-        return trouble.type();
+        return effect.type();
     }
 
     @Override
     public List<FailureMode> failureModes() {
-        return trouble.failureModes();
+        return effect.failureModes();
     }
 
     @Override
     public Strike inject(World world) {
         Matching which = Matching.of(filter, world);
-        String what = trouble.text() + " " + which.text(world);
-        LinkRule rule = new Selective(which, trouble.rule(world.random(), what));
+        String what = effect.text() + " " + which.text(world);
+        LinkRule rule = new Selective(which, effect.rule(world.random(), what));
         world.install(rule);
         String messages = which.told(world);
-        return trouble.told(
+        return effect.told(
                 new Strike(what, which.parties(), () -> world.remove(rule))
-                        .labelled(FaultWords.share(trouble.share(), which.label(world)) + " "
-                                + trouble.effect())
+                        .labelled(FaultWords.share(effect.share(), which.label(world)) + " "
+                                + effect.label())
                         .told(
-                                "From here on, " + FaultWords.share(trouble.share(), "messages ")
-                                        + messages + " were " + trouble.effect() + ".",
-                                "Messages " + messages + " were no longer " + trouble.effect()
-                                        + "."),
+                                "From here on, " + FaultWords.share(effect.share(), "messages ")
+                                        + messages + " were " + effect.label() + ".",
+                                "Messages " + messages + " were no longer " + effect.label() + "."),
                 messages);
     }
 

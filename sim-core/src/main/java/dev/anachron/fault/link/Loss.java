@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param burst the average number of messages that a link loses in a row; 0 if each is lost
  *     independently
  */
-public record Loss(double share, double burst) implements Trouble {
+public record Loss(double share, double burst) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "loss",
             "Loses each message with a given probability, or messages in bursts.",
@@ -40,9 +40,9 @@ public record Loss(double share, double burst) implements Trouble {
                             "false",
                             "Whether it is a share of the connections: between two parties all messages"
                                     + " are lost, or none.")),
-            Loss::trouble);
+            Loss::effect);
 
-    private static Trouble trouble(Settings settings) {
+    private static LinkEffect effect(Settings settings) {
         if (!settings.flag("connections")) {
             return of(settings);
         }
@@ -103,7 +103,7 @@ public record Loss(double share, double burst) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return burst == 0 ? "lost" : "lost in bursts";
     }
 

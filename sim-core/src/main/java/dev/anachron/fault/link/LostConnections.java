@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param probability that a connection fails
  */
-record LostConnections(double probability) implements Trouble {
+record LostConnections(double probability) implements LinkEffect {
     @Override
     public String text() {
         return "loss of " + Shares.percent(probability) + " of connections";
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "lost on " + Shares.percent(probability) + " of the connections";
     }
 

@@ -20,7 +20,7 @@ import java.util.List;
  * @param share the probability for each message
  * @param by the range of the additional time, from which each value is equally likely
  */
-public record Reorder(double share, Settings.Range by) implements Trouble {
+public record Reorder(double share, Settings.Range by) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "reorder",
             "Holds messages back, so that later ones overtake them, even on links that keep order.",
@@ -44,7 +44,7 @@ public record Reorder(double share, Settings.Range by) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "reordered by " + FaultWords.range(by.lowNanos(), by.highNanos());
     }
 

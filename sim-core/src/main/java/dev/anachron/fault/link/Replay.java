@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param share the probability for each message
  */
-public record Replay(double share) implements Trouble {
+public record Replay(double share) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "replay",
             "Lets messages pass, and delivers them again when it ends.",
@@ -39,7 +39,7 @@ public record Replay(double share) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "sent again later";
     }
 

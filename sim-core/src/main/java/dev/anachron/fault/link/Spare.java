@@ -19,7 +19,7 @@ import java.util.List;
  *
  * @param withinNanos the longest time that they may take
  */
-public record Spare(long withinNanos) implements Trouble {
+public record Spare(long withinNanos) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "spare",
             "Lets messages through, whatever other faults and lossy links would do to them.",
@@ -39,7 +39,7 @@ public record Spare(long withinNanos) implements Trouble {
     }
 
     @Override
-    public String effect() {
+    public String label() {
         return "protected from faults";
     }
 
@@ -58,10 +58,10 @@ public record Spare(long withinNanos) implements Trouble {
         return new Pass(new DeliveryDecision.Spare(withinNanos));
     }
 
-    private record Pass(DeliveryDecision.Spare fate) implements LinkRule {
+    private record Pass(DeliveryDecision.Spare decision) implements LinkRule {
         @Override
         public DeliveryDecision decide(Envelope envelope) {
-            return fate;
+            return decision;
         }
 
         @Override

@@ -75,7 +75,7 @@ class GrowingCollectionTest {
 
     private static boolean legal(List<Operation> operations) {
         List<Call> calls = Call.of(operations);
-        return Widening.run(Schedule.of(new Effects(calls), calls), Budget.DEFAULT)
+        return BeamSearch.run(EncodedCalls.of(new Effects(calls), calls), Budget.DEFAULT)
                 .legal();
     }
 

@@ -62,8 +62,8 @@ class SmallHistoriesTest {
                 ? written == Written.ONE_OF_TWO
                 : (register.clash() == null) == fits;
         List<Call> calls = Call.of(operations);
-        Schedule schedule = Schedule.of(new Effects(calls), calls);
-        boolean found = Widening.run(schedule, Budget.DEFAULT).illegal();
+        EncodedCalls encoded = EncodedCalls.of(new Effects(calls), calls);
+        boolean found = BeamSearch.run(encoded, Budget.DEFAULT).illegal();
         boolean judged = operations.size() > EXPLAINED
                 || new Linearizable().check(new Dossier(history, NO_TRACE)).status()
                         == (fits ? Status.VALID : Status.INVALID);

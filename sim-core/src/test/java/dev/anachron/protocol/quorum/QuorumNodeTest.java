@@ -106,7 +106,7 @@ public class QuorumNodeTest {
         NodeBench n1 = store(3, Map.of("order", "clock", "commit-wait", true));
         n1.after(SimTime.SECOND).hears("c1", asks(WRITE, "strong"));
         assertThat(n1.hears("n3", new PutReply(FIRST))).as("it is still 1 s").isEmpty();
-        Timer past = new Coordinator.TimeIsPast(FIRST);
+        Timer past = new CommitWait.TimeIsPast(FIRST);
         assertThat(n1.timer(past)).isEqualTo(1);
         assertThat(n1.after(1).fires(past)).contains("→c1 Done #1 7 from 1000000@1 at 1000000@1");
     }

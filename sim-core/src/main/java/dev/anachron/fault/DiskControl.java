@@ -3,7 +3,7 @@ package dev.anachron.fault;
 import dev.anachron.base.Latency;
 
 /** A fault's access to the disk of a node. Each effect lasts until {@link #mend}. */
-public interface DiskHand {
+public interface DiskControl {
     /** From now on, each write takes this much longer. */
     void slow(Latency more);
 

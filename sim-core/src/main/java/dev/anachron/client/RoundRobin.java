@@ -13,13 +13,13 @@ import java.util.TreeMap;
  * the order of the scenario, and others when they first have the choice, so neither a rate nor an idle client moves another.
  * Consecutive seeds go through all orders of the nodes, so that none is special.
  */
-public final class Turns {
+public final class RoundRobin {
     private final long seed;
 
     /** The number of clients that have taken a turn, by their nearest nodes. */
     private final Map<List<NodeId>, Integer> taken = new LinkedHashMap<>();
 
-    public Turns(long seed) {
+    public RoundRobin(long seed) {
         this.seed = seed;
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * configuration or a few are enough to find an order, even with many clients. To prove that a
  * history is illegal takes all configurations.
  */
-final class Widening {
+final class BeamSearch {
     private static final int FEW = 4;
 
     private static final int NARROW = 16;
@@ -26,18 +26,18 @@ final class Widening {
 
     private static final int EASY = 1_000;
 
-    private final Schedule schedule;
+    private final EncodedCalls encoded;
     private final Budget budget;
     private long explored;
 
-    private Widening(Schedule schedule, Budget budget) {
-        this.schedule = schedule;
+    private BeamSearch(EncodedCalls encoded, Budget budget) {
+        this.encoded = encoded;
         this.budget = budget;
     }
 
     /** Judges the calls of one object. */
-    static Found run(Schedule schedule, Budget budget) {
-        return new Widening(schedule, budget).run();
+    static Found run(EncodedCalls encoded, Budget budget) {
+        return new BeamSearch(encoded, budget).run();
     }
 
     private Found run() {
@@ -46,7 +46,7 @@ final class Widening {
             found = few(FEW);
         }
         if (!found.decided()) {
-            found = all(EASY + (long) EASY_EACH * schedule.calls().size());
+            found = all(EASY + (long) EASY_EACH * encoded.calls().size());
         }
         for (int most = NARROW; most <= WIDE && !found.decided(); most *= 4) {
             found = few(most);
@@ -67,7 +67,7 @@ final class Widening {
             return new Found(Answer.OUT_OF_TIME, -1, explored);
         }
         Budget part = new Budget(configurations, budget.bytes());
-        Found found = JustInTimeSearch.following(most, schedule, List.of(Value.NIL), part);
+        Found found = JustInTimeSearch.following(most, encoded, List.of(Value.NIL), part);
         explored += found.explored();
         return new Found(found.answer(), found.stuck(), explored);
     }

@@ -3,30 +3,30 @@ package dev.anachron.check.linearizability;
 import java.util.List;
 
 /** The calls of one object as numbers, prepared once for several searches. */
-final class Schedule {
+final class EncodedCalls {
     private final Effects effects;
     private final List<Call> calls;
     private final int[] effectOf;
     private final Timeline timeline;
 
-    private Schedule(Effects effects, List<Call> calls, int[] effectOf) {
+    private EncodedCalls(Effects effects, List<Call> calls, int[] effectOf) {
         this.effects = effects;
         this.calls = calls;
         this.effectOf = effectOf;
         this.timeline = Timeline.of(calls);
     }
 
-    static Schedule of(Effects effects, List<Call> calls) {
+    static EncodedCalls of(Effects effects, List<Call> calls) {
         int[] effectOf = new int[calls.size()];
         for (int i = 0; i < effectOf.length; i++) {
             effectOf[i] = effects.effect(calls.get(i));
         }
-        return new Schedule(effects, calls, effectOf);
+        return new EncodedCalls(effects, calls, effectOf);
     }
 
     /** Prepares calls whose effects are already numbered. */
-    static Schedule of(Effects effects, List<Call> calls, int[] effectOf) {
-        return new Schedule(effects, calls, effectOf);
+    static EncodedCalls of(Effects effects, List<Call> calls, int[] effectOf) {
+        return new EncodedCalls(effects, calls, effectOf);
     }
 
     /** The effects of these calls, and perhaps of others on the same object. */

@@ -4,8 +4,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
 
-/** When a client that repeats no write repeats a read. It must not turn a slow store into an overloaded one. */
-final class ReadRetries {
+/** Decides when an overdue read goes to a second node, for a client that repeats no write. A budget limits these retries, so
+ * that they cannot overload a slow store. */
+final class SpeculativeRetry {
     private static final long WAIT_AT_LEAST_NANOS = SimTime.millis(100);
 
     /** A retry budget: this many answers earn a retry, and as many retries can be saved. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * without asking a node. This hides delays and promises nothing: other users do not see the value
  * yet, and it disappears if the write fails.
  */
-final class OwnView {
+final class OptimisticView {
     private final long windowNanos;
     private final Map<String, Mine> byKey = new LinkedHashMap<>();
 
@@ -29,7 +29,7 @@ final class OwnView {
         }
     }
 
-    OwnView(long windowNanos) {
+    OptimisticView(long windowNanos) {
         this.windowNanos = windowNanos;
     }
 

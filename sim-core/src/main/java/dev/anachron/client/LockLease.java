@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endsNanos the end of its lease, by the client's own clock
  */
-record Hold(long token, long endsNanos) {
-    static final Hold NONE = new Hold(Command.Write.NO_TOKEN, Long.MIN_VALUE);
+record LockLease(long token, long endsNanos) {
+    static final LockLease NONE = new LockLease(Command.Write.NO_TOKEN, Long.MIN_VALUE);
 
     /**
      * The lock after a grant. Its lease is counted from the request, which was sent before the
      * lease began, and never from the answer.
      */
-    static Hold of(Value.Grant grant, long askedNanos) {
-        return new Hold(grant.token(), SimTime.plus(askedNanos, grant.leaseNanos()));
+    static LockLease of(Value.Grant grant, long askedNanos) {
+        return new LockLease(grant.token(), SimTime.plus(askedNanos, grant.leaseNanos()));
     }
 
     /**

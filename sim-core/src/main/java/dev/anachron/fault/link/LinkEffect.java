@@ -9,7 +9,7 @@ import dev.anachron.trace.FaultType;
 import java.util.List;
 
 /** An effect of a fault on messages. */
-public interface Trouble {
+public interface LinkEffect {
     /** What it does. */
     FaultType type();
 
@@ -19,10 +19,10 @@ public interface Trouble {
     /** Its notation in the trace: {@code loss of 10%}. */
     String text();
 
-    /** The fate of the messages in words: {@code delayed by 80 ms}. */
-    String effect();
+    /** What happens to the messages, in words: {@code delayed by 80 ms}. */
+    String label();
 
-    /** The share of the selected messages that have this fate. */
+    /** The share of the selected messages that it affects. */
     default double share() {
         return 1;
     }

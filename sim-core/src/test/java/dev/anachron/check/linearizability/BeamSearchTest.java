@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Registers with five values and compare-and-set, by more and more clients that call without a pause. */
 @Tag("long")
-class WideningTest {
+class BeamSearchTest {
     private static final Budget BUDGET = Budget.DEFAULT;
     private static final List<Value> START = List.of(Value.NIL);
 
@@ -65,20 +65,20 @@ class WideningTest {
         };
     }
 
-    private static Schedule schedule(List<Call> calls) {
-        return Schedule.of(new Effects(calls), calls);
+    private static EncodedCalls encode(List<Call> calls) {
+        return EncodedCalls.of(new Effects(calls), calls);
     }
 
     private static Found all(List<Call> calls) {
-        return JustInTimeSearch.run(schedule(calls), START, BUDGET);
+        return JustInTimeSearch.run(encode(calls), START, BUDGET);
     }
 
     private static Found one(List<Call> calls) {
-        return JustInTimeSearch.following(1, schedule(calls), START, BUDGET);
+        return JustInTimeSearch.following(1, encode(calls), START, BUDGET);
     }
 
-    private static Found widening(List<Call> calls) {
-        return Widening.run(schedule(calls), BUDGET);
+    private static Found beamSearch(List<Call> calls) {
+        return BeamSearch.run(encode(calls), BUDGET);
     }
 
     @ParameterizedTest(name = "{0} clients, {1} calls, {2} of unknown outcome")
@@ -93,7 +93,7 @@ class WideningTest {
         List<Call> history = legal(clients, calls, unknown);
 
         assertThat(all(history).answer()).isEqualTo(byAll);
-        assertThat(widening(history).answer()).isEqualTo(Answer.LEGAL);
+        assertThat(beamSearch(history).answer()).isEqualTo(Answer.LEGAL);
     }
 
     @Test
@@ -101,7 +101,7 @@ class WideningTest {
         List<Call> history = legal(10, 300, 0.1);
 
         assertThat(one(history).answer()).isEqualTo(Answer.NOT_FOUND);
-        assertThat(widening(history).answer()).isEqualTo(Answer.LEGAL);
+        assertThat(beamSearch(history).answer()).isEqualTo(Answer.LEGAL);
     }
 
     @Test
@@ -114,7 +114,7 @@ class WideningTest {
                 .orElseThrow();
         history.add(new Call(300, new Command.Read("x"), Value.of(9), end + 1, end + 2));
 
-        Found found = widening(history);
+        Found found = beamSearch(history);
 
         assertThat(found.illegal()).isTrue();
         assertThat(found.stuck()).isEqualTo(300);
@@ -125,7 +125,7 @@ class WideningTest {
         List<Call> history = legal(100, 400, 0);
         Budget small = Budget.of(50);
 
-        Found found = Widening.run(schedule(history), small);
+        Found found = BeamSearch.run(encode(history), small);
 
         assertThat(found.answer()).isEqualTo(Answer.OUT_OF_TIME);
         assertThat(found.explored()).isBetween(50L, 500L);

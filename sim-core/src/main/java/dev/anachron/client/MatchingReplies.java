@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The answers of nodes to one request, of which some may be lies (Castro and Liskov, 1999, section
+ * The replies of nodes to one request, of which some may be lies (Castro and Liskov, 1999, section
  * 4.1).
  */
-final class Answers implements Described {
+final class MatchingReplies implements Described {
     private final int needed;
     private final SortedMap<NodeId, Response.Done> byNode = new TreeMap<>();
 
-    Answers(int needed) {
+    MatchingReplies(int needed) {
         this.needed = needed;
     }
 
-    /** Takes another one; returns whether enough nodes have said the same. */
+    /** Adds a reply, and returns whether enough nodes have sent the same value and version. */
     boolean agree(NodeId node, Response.Done done) {
         byNode.put(node, done);
         return byNode.values().stream()
