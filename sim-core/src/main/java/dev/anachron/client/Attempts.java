@@ -31,7 +31,7 @@ final class Attempts {
         return ++count;
     }
 
-    /** A user's node may name an attempt that does not exist, which counts as the first. */
+    /** The time at which this attempt was sent. If a response names an attempt that does not exist, the first one counts. */
     long sentNanos(long attempt) {
         return attempt <= 1 || attempt > count ? firstNanos : furtherNanos[(int) attempt - 2];
     }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param sees the nodes that it can reach, at least one
  * @param pace the times of its operations
  * @param levels the levels of its operations
- * @param policy decides which node it asks for a read
+ * @param policy decides which node it asks for a read, and for a write if every node accepts writes
  * @param rules the guarantees for its session
  * @param retryNanos the time without an answer after which it asks the next node
  * @param timeoutNanos the time after which it gives an operation up as {@code info}
@@ -121,8 +121,8 @@ public record ClientSettings(
     /** When a client issues the next operation. */
     public sealed interface Pace {
         /**
-         * At random instants with this average number per second. The client skips an instant at which it still waits
-         * for an answer.
+         * At random instants with this average number per second. If the client still waits for an answer, it skips the
+         * instant, gives up the old operation or uses a further connection, as {@link Insistence} sets.
          */
         record Rate(double perSecond) implements Pace {}
 

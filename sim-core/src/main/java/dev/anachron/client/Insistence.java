@@ -8,7 +8,7 @@ import dev.anachron.base.RandomStream;
  * @param waits whether it waits until an operation has ended before it begins the next one
  * @param backoffNanos how long it pauses at most before it repeats a request; 0 for no pause
  * @param open whether it sends over a further connection while it waits
- * @param repeatsReads whether an overdue read goes to the next node before the client's retry, which would repeat writes, too
+ * @param repeatsReads whether the client repeats only reads, and never a write, after a timeout; see {@link SpeculativeRetry}
  * @param allowsForDistance whether it waits longer than its retry for a distant node
  */
 public record Insistence(

@@ -37,10 +37,10 @@ public final class ReadPolicies {
     public static final ReadPolicy LEADER = new ToLeader();
     /** Always asks the first node. */
     public static final ReadPolicy STICKY = new Sticky();
-    /** Asks another node each time. */
+    /** Draws a node at random for each operation. */
     public static final ReadPolicy ROAMING = new Roaming();
 
-    /** Asks the leader for a minute after a write, otherwise another node each time. */
+    /** Asks the leader for a minute after a write, and otherwise a node drawn at random. */
     public static final ReadPolicy STICKY_AFTER_WRITE = new StickyAfterWrite(SimTime.seconds(60));
 
     public static final List<ReadPolicy> ALL = List.of(

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 
 /**
  * Lets the clients of a run begin at different ones of their equally near nodes. Clients with workloads take their turns in
- * the order of the scenario, and others when they first have the choice, so neither a rate nor an idle client moves another.
+ * the order of the scenario, and others when they first have the choice, so a client's first node depends neither on
+ * request rates nor on idle clients.
  * Consecutive seeds go through all orders of the nodes, so that none is special.
  */
 public final class RoundRobin {

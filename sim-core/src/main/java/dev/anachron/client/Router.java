@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A router as a separate process, like MongoDB's mongos: clients know only the router, not the
  * shards. It passes each request to the shard that keeps the object, and passes the answer back.
- * Requests and answers contain what the session has seen. So the router has no state that a crash
- * could lose, and it repeats no request by itself.
+ * Requests and answers contain what the session has seen. So a crash of the router loses no session guarantee. The
+ * router sets no timers: after a timeout, the client retries.
  *
  * <p>If a replica is behind, the router tries another, whatever the client's {@code when-behind}. The trace marks a
  * request forwarded for alice with {@code of alice}.

@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * A client that keeps a session with a coordination service, as ZooKeeper's library does, and leaves it to a {@link
  * Recipe} what to do with it. It is connected to one server. After a third of the session's timeout it says that it is
  * alive; after two thirds without an answer it goes to the next server. Only the service ends a session, so the client
- * learns of that when it is connected again. Its server answers its questions from its own copy, if wanted after a sync.
+ * learns of that when it is connected again. The server answers reads from the server's own copy, after a sync if the
+ * client asks for one.
  */
 public final class SessionClient implements Node {
     private static final Timer JOIN = ClientTimer.NEXT_OPERATION;

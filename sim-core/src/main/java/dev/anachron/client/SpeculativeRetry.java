@@ -9,7 +9,7 @@ import dev.anachron.spi.Request;
 final class SpeculativeRetry {
     private static final long WAIT_AT_LEAST_NANOS = SimTime.millis(100);
 
-    /** A retry budget: this many answers earn a retry, and as many retries can be saved. */
+    /** The retry budget: ten answered reads earn one retry, and at most ten retries can be saved. */
     private static final int ANSWERS_PER_RETRY = 10;
 
     private static final int CREDIT_AT_MOST = ANSWERS_PER_RETRY * ANSWERS_PER_RETRY;

@@ -9,7 +9,10 @@ import dev.anachron.spi.Spelling;
 public enum WhenBehind {
     /** The next node of its policy. */
     ANOTHER,
-    /** The leader if the client knows it, otherwise the next node of its policy. */
+    /**
+     * The leader if the client knows it, otherwise the next node. A policy like {@code nearest} skips a leader that it
+     * suspects or has already asked.
+     */
     LEADER,
     /** The leader, for this read and all later ones. */
     LEADER_FOR_GOOD;

@@ -11,7 +11,8 @@
  * <li>{@code Session}: the versions that a client has seen, for its {@code Guarantee}.
  * </ol>
  *
- * <p>{@code ClientSettings} holds the choices of a scenario. Each option has a class: {@code ConnectionPool} for open clients,
+ * <p>{@code ClientSettings} holds the choices of a scenario. Each option has a class: {@code ConnectionPool} for open
+ * clients, which send at their rate without waiting for answers,
  * {@code SpeculativeRetry}, {@code OptimisticView}, and {@code MatchingReplies} for PBFT. {@code SessionClient} is a second kind
  * of client, which keeps a session with ZooKeeper. A {@code Router} forwards requests to shards.
  */

@@ -4,8 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
 
 /**
- * Changes the messages of a traitor. Its own code is honest and does not know of this; its state,
- * its disk and the messages that it receives do not change.
+ * Changes the messages that a Byzantine node sends. The node's code, state, disk and incoming messages do not change.
  */
 public interface Betrayal {
     void sends(NodeId to, Message message, Voice voice);

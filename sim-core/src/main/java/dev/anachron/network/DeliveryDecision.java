@@ -4,7 +4,7 @@ import dev.anachron.spi.Message;
 
 /**
  * The effects of a rule on a message. After an effect, the rules that were installed later still
- * apply, unless the message was dropped or held.
+ * apply, unless the message was dropped, held or spared.
  */
 public sealed interface DeliveryDecision {
     /** The name of its counter, for example {@code messagesDropped}. */

@@ -5,11 +5,11 @@ import dev.anachron.base.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An effect on messages. Rules form a chain: a message passes them in the order of their
- * installation, each with the changes of those before.
+ * An effect on messages. Rules form a chain: a message passes them in the order of their installation, unless a rule
+ * {@link #comesFirst}. Each rule sees the message as earlier rules have altered it.
  *
- * <p>If the first rule alone decided, a delay would hide a loss. Fixed stages could not express
- * both orders of two rules. Each rule has its own random numbers per link, so adding a fault
+ * <p>If only the first matching rule applied, a delayed message could never be lost. Each rule has its own random
+ * numbers per link, so adding a fault
  * changes no other draw.
  */
 public interface LinkRule {

@@ -48,7 +48,7 @@ public final class Network {
         rules.removeIf(installed -> installed.rule == rule);
     }
 
-    /** The link from one party to another. Callers keep it, since finding it takes time. */
+    /** Creates a new link from one party to another. Callers must keep it, since a FIFO link remembers its last arrival. */
     public Link link(NodeId from, NodeId to) {
         Topology.Link name = new Topology.Link(from.owner(), to.owner());
         return new Link(

@@ -1,5 +1,6 @@
 /**
- * Carries messages from one process to another.
+ * Carries messages from one process to another. A node calls {@code Outbox.send}. After the node's step and its disk writes,
+ * {@code Handlers} in the package {@code engine.process} passes the message to {@code Transport}.
  *
  * <p>Read in this order:
  *

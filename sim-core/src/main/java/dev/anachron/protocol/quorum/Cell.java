@@ -65,7 +65,7 @@ record Cell(List<Sibling> siblings) implements Described {
                 .toList();
     }
 
-    /** The versions that an update changes. */
+    /** The versions from which {@link #toChange} takes its value. */
     List<Version> changed() {
         if (siblings.size() <= 1) {
             return siblings.isEmpty() ? List.of() : List.of(version());
