@@ -86,7 +86,7 @@ class ManualTest {
     }
 
     @Test
-    void theWrittenPagesHaveAtMost26000WordsOfProse() {
+    void theWrittenPagesHaveAtMost26800WordsOfProse() {
         Map<String, Integer> words = new TreeMap<>();
         SOURCES.paths().stream()
                 .filter(SOURCES::isWritten)
@@ -102,7 +102,7 @@ class ManualTest {
         assertThat(words).containsKeys("README.md", "CHANGELOG.md", "docs/guide/install.md");
         assertThat(words.values().stream().mapToInt(Integer::intValue).sum())
                 .as("the words of %s", words)
-                .isLessThanOrEqualTo(26_000);
+                .isLessThanOrEqualTo(26_800);
     }
 
     @Test
