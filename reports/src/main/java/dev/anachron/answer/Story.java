@@ -30,6 +30,7 @@ public record Story(String title, String heading, List<Evidence> steps) {
                         Waits.isAbout(focus.finding().checker())
                                 ? "What was waited for"
                                 : focus.isError(judged)
+                                                || summary.variant(judged).violated()
                                                 || summary.variant(judged).wrong()
                                         ? "Why it was violated"
                                         : "What happened",

@@ -11,13 +11,13 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Lead;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Subjects;
-import dev.anachron.report.Topic;
 import dev.anachron.report.UnspreadWrites;
 import dev.anachron.report.VariantSummary;
 
@@ -103,10 +103,10 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static VariantHeadline of(Judged judged, VariantSummary shown) {
         boolean unharmed = shown.subject().equals(Subjects.OUTCOME) && !shown.wrong();
         VariantHeadline result =
-                unharmed && (shown.topic() == Topic.STEPS || shown.topic() == Topic.ELECTIONS)
+                unharmed && (shown.lead() == Lead.LAST_STEP || shown.lead() == Lead.ATTEMPTS)
                         ? new VariantHeadline(
                                 "",
-                                (shown.topic() == Topic.STEPS
+                                (shown.lead() == Lead.LAST_STEP
                                                 ? Steps.outcomes(judged)
                                                 : ElectionAttempt.outcomes(judged, 1))
                                         .get(0),

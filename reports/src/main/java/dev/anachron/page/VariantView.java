@@ -304,7 +304,7 @@ public record VariantView(
                 judged.measures().stream().map(MeasureView::of).toList(),
                 judged.run().trace().hash(),
                 filmAndTimeline.first(),
-                FirstPicture.of(judged, recording, summary, told, steps),
+                FirstPicture.of(judged, recording, summary, steps),
                 new ScriptPicture(steps),
                 Lesson.of(
                         judged,

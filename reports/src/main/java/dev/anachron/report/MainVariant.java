@@ -19,7 +19,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
     int index() {
         int usual = usual();
         return IntStream.concat(IntStream.of(usual), IntStream.range(0, rows.size()))
-                .filter(i -> rows.get(i).map(TopicTable.Row::finding).isPresent()
+                .filter(i -> rows.get(i).map(TopicTable.Row::story).isPresent()
                         && run(i).refuted()
                         && run(i).violations().stream().anyMatch(run(i)::isUnmet))
                 .findFirst()
@@ -85,7 +85,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
 
     /** A greater cost is worse for clients. */
     private double cost(int index) {
-        if (rows.get(index).filter(row -> row.topic() == Topic.ELECTIONS).isPresent()) {
+        if (rows.get(index).filter(row -> row.lead() == Lead.ATTEMPTS).isPresent()) {
             return 0; // a staged election has no clients that could suffer
         }
         Judged judged = run(index);

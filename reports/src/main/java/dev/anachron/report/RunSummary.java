@@ -37,8 +37,8 @@ public record RunSummary(
                 .skip(main)
                 .limit(1)
                 .flatMap(Optional::stream)
-                .filter(row -> row.topic() == Topic.VIOLATION)
-                .flatMap(row -> Stream.ofNullable(row.finding()))
+                .filter(Row::violated)
+                .flatMap(row -> Stream.ofNullable(row.story()))
                 .map(finding -> Focus.of(finding, runs.get(main)))
                 .findFirst()
                 .orElse(null);

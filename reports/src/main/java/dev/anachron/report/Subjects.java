@@ -81,7 +81,7 @@ public final class Subjects {
         if (main.wrong()) {
             return main.subject();
         }
-        if (main.topic() == Topic.STEPS) {
+        if (main.lead() == Lead.LAST_STEP) {
             return OUTCOME;
         }
         if (report.variants().stream().anyMatch(one -> LongestOutage.of(one).isPresent())) {

@@ -1,7 +1,6 @@
 package dev.anachron.report;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param status whether the run has the error that the subject names; unknown for a cost
  * @param violations the broken promises and exceeded limits, the main one first
  * @param finding the finding whose story is told; null for none
- * @param request the request that the picture shows in place of that story; null for none
+ * @param violated whether that finding is a violation, and not a cost or an outage
  * @param groups the numbers of each client group
  */
 public record VariantSummary(
@@ -21,22 +20,24 @@ public record VariantSummary(
         String subject,
         Status status,
         List<Finding> violations,
-        Topic topic,
         @Nullable Finding finding,
-        @Nullable Operation request,
+        boolean violated,
+        Pictured picture,
+        Lead lead,
         List<GroupNumbers> groups) {
 
     static VariantSummary of(TopicTable table, TopicTable.Row row) {
         Judged judged = table.judged();
-        Finding finding = row.finding();
+        Finding finding = row.story();
         return new VariantSummary(
                 judged.variant().name(),
                 table.subject(),
                 table.status(),
                 (finding == null ? judged : judged.showing(finding)).violations(),
-                row.topic(),
                 finding,
-                row.request(),
+                row.violated(),
+                row.picture(),
+                row.lead(),
                 GroupNumbers.byGroup(judged));
     }
 
@@ -47,10 +48,16 @@ public record VariantSummary(
                 other,
                 Subjects.status(judged, other),
                 violations,
-                topic,
                 finding,
-                request,
+                violated,
+                picture,
+                lead,
                 groups);
+    }
+
+    /** The finding whose cause the answer names. The answer stands above the picture, so it explains what that shows. */
+    public @Nullable Finding explained() {
+        return picture instanceof Pictured.OfFinding pictured ? pictured.finding() : finding;
     }
 
     public boolean wrong() {

@@ -2,6 +2,7 @@ package dev.anachron.shown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.Story;
 import dev.anachron.page.VariantView;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Text;
@@ -77,6 +78,30 @@ class ShownCasesTest {
         SummaryPicture picture = kind == PictureKind.STEPS ? view.steps() : view.glance();
         assertThat(picture.kind()).isEqualTo(kind);
         assertThat(Shown.words(picture.drawing())).contains(shown).doesNotContain(absent);
+    }
+
+    @ParameterizedTest(name = "{0}, about {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            cost-hides-loss     | throughput       | Why it was violated | VERSIONS | The throughput was
+            cost-hides-loss     | latency.read.p50 | Why it was violated | OUTAGE   | The median read
+            available-but-stale | availability     | Why it was violated | OUTAGE   | Clients were served 100 %
+            available-but-stale | latency.read.p50 | What was waited for | OUTAGE   | The median read
+            """)
+    void storyPictureAndLeadingSentenceAreChosenSeparately(
+            String file, String about, String story, PictureKind picture, String lead)
+            throws Exception {
+        Shown shown = Shown.ofFile(file, "about=" + about);
+        assertThat(Story.of(shown.report().main(), shown.report()).title()).isEqualTo(story);
+        assertThat(shown.variant("base").glance().kind()).isEqualTo(picture);
+        assertThat(shown.page().bareAnswer()).startsWith(lead);
+    }
+
+    @Test
+    void theAnswerOfAScriptNamesAStepThatWaitedLong() throws Exception {
+        assertThat(Shown.ofFile("slow-step").page().bareAnswer())
+                .contains("Earlier, the write x=2 by ann was acknowledged after 2.81 s.");
+        assertThat(Shown.ofFile("slow-step", "faults=[]").page().bareAnswer())
+                .doesNotContain("Earlier");
     }
 
     @Test
