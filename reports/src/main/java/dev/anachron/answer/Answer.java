@@ -38,6 +38,9 @@ public record Answer(String word, List<Part> parts, String more) {
     public record Part(String text, String role) {
         /** The role of sentences that only repeat the table, for readers who do not see it. */
         public static final String TABLE = "table";
+
+        /** The role of the answer to one of several questions, which gets a line of its own before the rest. */
+        public static final String LINE = "line";
     }
 
     /** The answer without its additional sentences. */

@@ -18,12 +18,27 @@ public record Reply(String word, List<Answer.Part> parts, String more) {
         return new Answer("", parts, "").text();
     }
 
+    /** The answers that get a line each. */
+    public List<String> lines() {
+        return parts.stream()
+                .filter(part -> part.role().equals(Answer.Part.LINE))
+                .map(part -> part.text().strip())
+                .toList();
+    }
+
+    /** The answer without its lines and additional sentences. */
     String withoutCaveats() {
-        return new Answer(word, parts, "").text();
+        return new Answer(
+                        word,
+                        parts.stream()
+                                .filter(part -> !part.role().equals(Answer.Part.LINE))
+                                .toList(),
+                        "")
+                .text();
     }
 
     /** The whole answer. */
     public String text() {
-        return (withoutCaveats() + " " + more).strip();
+        return (new Answer(word, parts, "").text() + " " + more).strip();
     }
 }

@@ -40,6 +40,11 @@ public enum Format {
         return title;
     }
 
+    /** Whether it is one of the notations that people write in class. */
+    public boolean fromClass() {
+        return this == LINES || this == LANES;
+    }
+
     /** The names for the command line. */
     public static List<String> names() {
         return Stream.of(values()).map(Format::text).toList();

@@ -130,7 +130,7 @@ public final class HistoryJudgement {
     }
 
     /** Whether a model is about the order of each process, and not about real time. */
-    private static boolean ofProcesses(String model) {
+    public static boolean ofProcesses(String model) {
         return model.equals(SEQUENTIAL) || Lattice.implied(SEQUENTIAL).contains(model);
     }
 

@@ -1,12 +1,19 @@
 package dev.anachron.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.check.SerialOrder;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.Ran;
 import dev.anachron.histories.file.HistoryFile;
+import dev.anachron.history.Operation;
+import dev.anachron.page.FirstPicture;
+import dev.anachron.page.HistoryView;
+import dev.anachron.page.PageView;
+import dev.anachron.picture.model.Text;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.FileReport;
 import dev.anachron.run.HistoryJudgement;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,6 +181,184 @@ class ClassNotationTest {
             """)
     void anErrorNamesLineAndColumn(String text, String message) throws IOException {
         assertThat(check(text).err().replaceAll("\\s+", " ")).contains("h.txt:" + message);
+    }
+
+    /** Two backslashes separate the lines of a history. */
+    private Ran checkLines(String lines, @Nullable String options) throws IOException {
+        return check(
+                lines.replace("\\\\", "\n"), options == null ? new String[0] : options.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¬', quoteCharacter = '`', textBlock = """
+            0 ¬ C1: |--Wx1--|\\\\# C2 may invoke now\\\\#:ok\\\\C2:            |--Rx1--| ¬ ¬ a lane per process
+            0 ¬ P1: write(x,1):ok  read(x):1                     ¬ ¬ read x → 1
+            0 ¬ write(x,1):ok  read(x):1                         ¬ ¬ read x → 1
+            0 ¬ c1 write x=1 from 0 to 9 ms\\\\c2 read x --> 1 from 10 to 20 ms ¬ ¬ on 1 object
+            0 ¬ c1 write x=1 from 0 to 9 ms\\\\c2 read x-->1 from 10 to 20 ms   ¬ ¬ on 1 object
+            0 ¬ c1 write x=1 from 0 to 9 ms\\\\c2 read x –> 1 from 10 to 20 ms  ¬ ¬ on 1 object
+            0 ¬ c1 r.write(1) from 0 to 9 ms\\\\c2 r.read(1) from 10 to 20 ms   ¬ ¬ read r → 1
+            0 ¬ P1: W(x,1) --> R(x) --> 1 --> Rx1                ¬ ¬ 3 operations
+            1 ¬ C1: |−−Wx1−−|  |−−Wx2−−|\\\\C2:                        |−−Rx1−−| ¬ ¬ read x → 1
+            0 ¬ P₁:\u2003│──𝑊(𝑥)“a”──│ ├──R(x) ⇒ a──┤       ¬ ¬ P1 read x → "a"
+            1 ¬ |--Wk4--|  |--Wk6--|\\\\                      |--Rk4--| ¬ ¬ from the top: P1, P2.
+            0 ¬ |--Wk4--|\\\\P1:  |--Rk4--|                      ¬ ¬ P2 write k=4
+            1 ¬ P1: w(n, 1)\\\\P2: r(n)->1, w(l, 1)\\\\P3: r(l)->1; r(n)->nil ¬ --level causal ¬ 5 operations
+            0 ¬ C1: |--Wx1--|, |--Rx1--|; |--Rx1--|              ¬ ¬ 3 operations
+            0 ¬ A: |--q.enq(a)--|             |--q.deq(b)--|\\\\B:              |--q.enq(b)--| ¬ --level sequential ¬ queue
+            1 ¬ A: q.enq(a) q.enq(b) q.deq():b                   ¬ ¬ queue
+            0 ¬ A: r.write(1):void  r.read(1)  r.read() = 1      ¬ ¬ 3 operations
+            0 ¬ C1: |--Wready=1--|                               ¬ ¬ write ready=1
+            0 ¬ C1: |--Witem=1--| |--Ritem=1--| |--Wr1--| |--Rr1--| |--Wab--| |--Rab--| ¬ ¬ on 3 objects
+            0 ¬ C1: |  Wx1  |  Rx1  |    |   Rx1 |               ¬ ¬ 3 operations
+            1 ¬ C1: |--Afoo--| |--Abar--| |--Rfoo--|             ¬ ¬ Ax appends
+            0 ¬ P1: W(k)5\\\\P2:        R(k)0   R(k)5 ¬ --level sequential ¬ Objects start at 0
+            1 ¬ P1: W(k)5\\\\P2:        R(k)0   R(k)5 ¬ ¬ Objects start at 0
+            0 ¬ c1 read x -> 0 from 0 to 9 ms                    ¬ ¬ Objects start at 0
+            0 ¬ P1: cas(x, 0, 1) = true                          ¬ ¬ Objects start at 0
+            1 ¬ P1: R(x)0                                        ¬ --initial NIL ¬ 0 was never written
+            1 ¬ P1: R(x)0  R(y)NIL                               ¬ ¬ was never written
+            1 ¬ P1: R(x)0  W(x)0                                 ¬ ¬ say --initial 0
+            0 ¬ P1: R(x)a  W(x)b                                 ¬ --initial a ¬ read x → "a"
+            1 ¬ P1: W(x)1\\\\P2:        R(x)7                    ¬ --level sequential ¬ say --initial 7
+            0 ¬ P1: W(x)a\\\\P2: W(x)b\\\\P3: R(x)b R(x)b        ¬ ¬ If pasting lost spaces
+            """)
+    void aHistoryFromClassIsReadAsMeant(
+            int code, String lines, @Nullable String options, String said) throws IOException {
+        Ran ran = checkLines(lines, options);
+        assertThat(ran.unwrapped()).as(ran.err()).contains(said);
+        assertThat(ran.code()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¬', quoteCharacter = '`', textBlock = """
+            C1: |--Wx1--         |--Rx1--|       ¬ 1:13: a bar is missing after 'Wx1'
+            C1: |-Wx1-| -Rx1-|                   ¬ 1:12: a bar is missing before 'Rx1'
+            C1: |--write:1--|  |--read:nil--|    ¬ 1:8: 'write:1' begins with a word
+            C1: |--Wx1--|  |--read=1--|          ¬ 1:19: 'read=1' begins with a word
+            C1: |--We1--|  |--Read1--|           ¬ 1:19: 'Read1' begins with a word
+            C1: |--Wr1--|  |--Rd1--|             ¬ 1:8: 'Wr1' begins with a word
+            C1: |--Wa1--|  |--wait--|            ¬ 1:19: 'wait' begins with a word
+            C1: |--Wx1--|  |--Rel--|             ¬ 1:19: 'Rel' begins with a word
+            C1: |--Wx1--|  |--ACK--|             ¬ 1:19: 'ACK' is no operation
+            C1: |--Ax--|  |--Abort--|  |--Rx--|  ¬ 1:18: 'Abort' is no operation
+            C1: |--Ax--|  |--Read--|             ¬ 1:18: 'Read' begins with a word
+            c2 read x returns 1 from 1 to 2 ms   ¬ 1:4: 'read x returns 1' is no operation
+            C1: |--Wx1--| (we invoke it twice)   ¬ 1:15: this stands after the last bar
+            - P1: W(x)a                          ¬ 1:1: this is no lane
+            > P1: W(x)a                          ¬ 1:1: this is no lane
+            P1 W(x)a                             ¬ 1:1: this is no lane
+            P1 |--Wx1--|                         ¬ 1:1: this stands before the first bar
+            | P1 | W(x)a |                       ¬ 1:3: 'P1' is no operation
+            |--Wx1--| |--Rx1--|\\\\Wx1 Rx1       ¬ 2:1: this is no lane
+            w1(x)1 r2(x)1                        ¬ 1:1: 'w1(x)1' has the number of a process
+            """)
+    void whatCouldBeMisreadIsRefusedWithItsCause(String lines, String message) throws IOException {
+        assertThat(checkLines(lines, null).err().replaceAll("\\s+", " "))
+                .contains("h.txt:" + message);
+    }
+
+    @Test
+    void lanesThatKeptTheirSpacesGetNoNote() throws IOException {
+        assertThat(check("P1: W(x)a\nP2:    R(x)a").unwrapped())
+                .contains("Valid")
+                .doesNotContain("pasting", "start at 0", "without a name");
+    }
+
+    @Test
+    void lanesThatLoseAnyOneBarAreRefused() throws Exception {
+        Random random = new Random(2);
+        for (int round = 0; round < 40; round++) {
+            String lanes = barredLanes(random);
+            Path file = Files.writeString(folder.resolve("h.txt"), lanes);
+            HistoryFile.read(file, HistoryFile.As.IT_SAYS);
+            for (int bar = lanes.indexOf('|'); bar >= 0; bar = lanes.indexOf('|', bar + 1)) {
+                for (String instead : List.of("", " ")) {
+                    String damaged = lanes.substring(0, bar) + instead + lanes.substring(bar + 1);
+                    Files.writeString(file, damaged);
+                    assertThatThrownBy(
+                                    () -> HistoryFile.read(file, HistoryFile.As.IT_SAYS),
+                                    "%s",
+                                    damaged)
+                            .isInstanceOf(IllFormedHistoryException.class);
+                }
+            }
+        }
+    }
+
+    /** Lanes with or without names, whose operations have lines, spaces or nothing around them, and may share a bar. */
+    private static String barredLanes(Random random) {
+        List<String> calls = List.of("Wx1", "Rx1", "W(x)a", "R(x)NIL", "r.write(1)", "read x -> 1");
+        String fill = List.of("-", "-", "─", " ", "").get(random.nextInt(5));
+        boolean named = random.nextBoolean();
+        StringBuilder lanes = new StringBuilder();
+        for (int process = 0; process < 3; process++) {
+            lanes.append(named ? "C" + process + ": " : "")
+                    .append(" ".repeat(random.nextInt(6)))
+                    .append('|');
+            for (int left = random.nextInt(3); left >= 0; left--) {
+                int before = 1 + random.nextInt(4);
+                lanes.append(fill.repeat(before))
+                        .append(calls.get(random.nextInt(calls.size())))
+                        .append(fill.repeat(fill.equals(" ") ? before : 1 + random.nextInt(4)))
+                        .append('|');
+                int gap = random.nextInt(5);
+                lanes.append(left == 0 ? "\n" : gap == 0 ? "" : " ".repeat(gap) + "|");
+            }
+        }
+        return lanes.toString();
+    }
+
+    @Test
+    void eachOfSeveralLevelsGetsALine() throws Exception {
+        Path out = folder.resolve("out");
+        Ran ran = checkLines("""
+                P1: W(x)a
+                P2:        W(x)b
+                P3:               R(x)b         R(x)a
+                P4:                      R(x)a  R(x)b
+                """, "--level=sequential --level=causal");
+        assertThat(ran.out().lines())
+                .contains("  Causal consistency: yes.", "  Sequential consistency: no.");
+        Ran.of(
+                "check",
+                folder.resolve("h.txt").toString(),
+                "--level=sequential",
+                "--level=causal",
+                "--out",
+                out.toString());
+        assertThat(out.resolve("report.html"))
+                .content()
+                .contains(
+                        "class=\"line\">Causal consistency: yes.",
+                        "Why sequential consistency is violated: ");
+
+        ReadHistory read = HistoryFile.read(folder.resolve("h.txt"), HistoryFile.As.IT_SAYS);
+        List<Finding> asked = HistoryJudgement.of(read, List.of("sequential", "causal"), null);
+        PageView page = HistoryView.of(FileReport.of(read, List.of(), Operation::textWithoutClient)
+                .with("h", asked, asked, "", ""));
+        assertThat(FirstPicture.slide(page).drawing().texts())
+                .extracting(Text::words)
+                .contains("Causal consistency: yes.", "Sequential consistency: no.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--format=auto, It violates even", "--level=linearizable, It includes"})
+    void aWeakerModelsProofReplacesAnExcerpt(String option, String words) throws IOException {
+        Path out = folder.resolve("out");
+        Ran ran = check("""
+                A: |--Wy3--|  |------Wy4------|
+                B:             |------Wy5------|
+                C:           |--Ry5--|  |----Ry4----|
+                D:           |--Ry4--|  |----Ry5----|
+                """, option, "--out", out.toString());
+        assertThat(ran.unwrapped())
+                .contains("no order allows all of this")
+                .doesNotContain("an excerpt");
+        assertThat(out.resolve("report.html"))
+                .content()
+                .contains(words + " causal-convergence")
+                .doesNotContain("are an excerpt");
     }
 
     @Test

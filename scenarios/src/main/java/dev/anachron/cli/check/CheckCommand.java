@@ -1,6 +1,7 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.ControlCharacters;
+import dev.anachron.check.SerialOrder;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.result.ResultSearch;
 import dev.anachron.cli.terminal.Browser;
@@ -84,7 +85,7 @@ public final class CheckCommand extends Subcommand {
             names = "--initial",
             paramLabel = "VALUE",
             description =
-                    "The initial value of all its objects, in EDN: 0, [1 2], #{1 2}, \"a\"; by"
+                    "The initial value of all its objects, in EDN: 0, [1 2], #{1 2}, \"a\", or as in lanes; by"
                             + " default they are empty, and counters are zero.")
     @Nullable
     String initial;
@@ -193,15 +194,16 @@ public final class CheckCommand extends Subcommand {
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
         levels.forEach(this::ofSingleOperations);
         notes.addAll(read.notes());
-        List<Finding> findings =
-                undecidedWithout(
-                                read.told().count(Outcome.OK),
-                                HistoryJudgement.of(read, levels, budget))
-                        .stream()
-                        .map(
-                                new ViolationHints(read, value -> withInitial(content, as, value))
-                                        ::addedTo)
-                        .toList();
+        List<Finding> plain = undecidedWithout(
+                read.told().count(Outcome.OK), HistoryJudgement.of(read, levels, budget));
+        // Models that were not asked for are judged only if that costs next to nothing.
+        ViolationHints hints = new ViolationHints(
+                read,
+                value -> withInitial(content, as, value),
+                () -> !levels.isEmpty() && SerialOrder.isSmall(read.history())
+                        ? HistoryJudgement.of(read, List.of(), budget)
+                        : plain);
+        List<Finding> findings = plain.stream().map(hints::addedTo).toList();
         return new JudgedFile(
                 findings,
                 HistoryJudgement.deciding(findings, levels),

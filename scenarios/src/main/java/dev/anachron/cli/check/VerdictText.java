@@ -3,6 +3,7 @@ package dev.anachron.cli.check;
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 import static dev.anachron.cli.terminal.Layout.padded;
 
+import dev.anachron.answer.HistoryAnswer;
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
@@ -105,6 +106,8 @@ final class VerdictText {
      */
     void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
         line(conclusion(deciding));
+        HistoryAnswer.lines(deciding, history != null && SerialOrder.isSmall(history))
+                .forEach(answer -> line("  " + answer));
         terminal.out().println(terminal.bold(ControlCharacters.escaped(file)) + ":");
         line("  " + contents);
         notes.forEach(note -> line(ControlCharacters.escaped(note)));

@@ -6,6 +6,8 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
@@ -22,11 +24,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Adds a hint to a violation if the history was probably interpreted in a wrong way, or if its evidence is an excerpt. */
+/** Adds a hint to a violation if the history was probably interpreted in a wrong way, or if its evidence is an excerpt and no weaker model has a whole proof. */
 final class ViolationHints {
     private static final int FAILED_AT_MOST = 5;
 
@@ -35,10 +40,18 @@ final class ViolationHints {
 
     private final ReadHistory read;
     private final Function<String, List<Finding>> judgeWithInitial;
+    private final Supplier<List<Finding>> allModels;
     private final Map<String, List<Finding>> byInitial = new HashMap<>();
 
-    /** Takes a history, and a function that judges its file again with an initial value. */
-    ViolationHints(ReadHistory read, Function<String, List<Finding>> judgeWithInitial) {
+    /**
+     * @param judgeWithInitial judges the file again with an initial value
+     * @param allModels the findings in which to look for a weaker model's proof
+     */
+    ViolationHints(
+            ReadHistory read,
+            Function<String, List<Finding>> judgeWithInitial,
+            Supplier<List<Finding>> allModels) {
+        this.allModels = allModels;
         this.read = read;
         this.judgeWithInitial = judgeWithInitial;
     }
@@ -59,8 +72,15 @@ final class ViolationHints {
                         || !(some.get(0).command() instanceof Command.CompareAndSet))
                 .findFirst()
                 .orElse(List.of());
-        String hint = (failed.isEmpty() ? option : failure(failed))
-                + (isProof(finding.checker(), shown)
+        String advice = failed.isEmpty() ? option : failure(failed);
+        boolean proves = isProof(finding.checker(), shown);
+        Optional<Verdict> weaker =
+                proves || !advice.isEmpty() ? Optional.empty() : weakerProof(finding.checker());
+        if (weaker.isPresent()) {
+            return new Finding(finding.checker(), finding.promise(), weaker.get());
+        }
+        String hint = advice
+                + (proves
                         ? ""
                         : " The listed operations are an excerpt: the proof needs others, too.");
         Stream<Evidence> cited = failed.stream()
@@ -76,6 +96,25 @@ final class ViolationHints {
                                 verdict.reason() + hint,
                                 Stream.concat(cited, verdict.evidence().stream())
                                         .toList()));
+    }
+
+    /** The violation of a weaker model whose listed operations prove it, as a verdict on this model. */
+    private Optional<Verdict> weakerProof(String model) {
+        if (!Lattice.has(model)) {
+            return Optional.empty();
+        }
+        Map<String, Finding> findings = new HashMap<>();
+        Map<String, Verdict> verdicts = new HashMap<>();
+        for (Finding one : allModels.get()) {
+            findings.put(one.checker(), one);
+            verdicts.put(one.checker(), one.verdict());
+        }
+        return Lattice.MAP
+                .allBrokenBelow(verdicts, model)
+                .map(name -> Objects.requireNonNull(findings.get(name)))
+                .filter(one -> isProof(one.checker(), shown(one.verdict())))
+                .findFirst()
+                .map(one -> LevelMap.includesBroken(one.checker(), addedTo(one).verdict()));
     }
 
     /** Whether these operations alone violate the model. */
@@ -121,11 +160,14 @@ final class ViolationHints {
 
     private String option(String checker, List<Operation> shown) {
         if (read.type() == ObjectType.QUEUE) {
-            return " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
-                    + " not.)";
+            // In class, a queue keeps its order.
+            return read.format().fromClass()
+                    ? ""
+                    : " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
+                            + " not.)";
         }
         return shown.stream()
-                .filter(this::mayBeInitial)
+                .filter(seen -> mayBeInitial(seen, checker))
                 .findFirst()
                 .filter(seen -> helps(edn(found(seen)), checker))
                 .map(seen -> " (If " + seen.command().key() + " held " + edn(found(seen))
@@ -171,16 +213,18 @@ final class ViolationHints {
 
     /**
      * Whether an operation found a value that no operation can have written before, and that none
-     * had replaced.
+     * had replaced. Only a model of real time takes a finished write for a replacement.
      */
-    private boolean mayBeInitial(Operation seen) {
+    private boolean mayBeInitial(Operation seen, String checker) {
         if (!seen.ok() || Value.isEmpty(found(seen))) {
             return false;
         }
         Set<Value> values = new HashSet<>(Value.items(found(seen)));
         values.add(found(seen));
         return changes(seen)
-                .noneMatch(other -> (other.ok() && other.precedes(seen))
+                .noneMatch(other -> (!HistoryJudgement.ofProcesses(checker)
+                                && other.ok()
+                                && other.precedes(seen))
                         || (values.contains(FailedChanges.made(other.command()))
                                 && !seen.precedes(other)));
     }

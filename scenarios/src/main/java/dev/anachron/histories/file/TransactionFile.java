@@ -59,12 +59,13 @@ public final class TransactionFile {
             Rereadable file, HistoryFile.As as, @Nullable Workload asked, Single single)
             throws IllFormedHistoryException {
         Findings findings = new Findings(file.name());
-        Edn initial = HistoryFile.initial(as);
+        Edn initial;
         TransactionEvents events;
         KnownOrder order;
         Recognition recognised;
         try (InputStream in = Unpacked.of(file)) {
             recognised = Recognition.of(Unpacked.beginning(in), as.format());
+            initial = HistoryFile.initial(as, recognised.format());
             if (recognised.layout() == Recognition.Layout.OPERATIONS) {
                 return null;
             }

@@ -128,6 +128,9 @@ public record Recognition(Format format, Layout layout) {
         if (TABLE.matcher(text).find() && !LogHistory.begins(text)) {
             throw new MalformedException(1, 1, "this is a table;" + FOR_EXAMPLE);
         }
+        if (asked == Format.AUTO && !text.startsWith("{") && ClassNotation.resemblesLanes(all)) {
+            return new Recognition(Format.LANES, Layout.LANES);
+        }
         if ("{[(#;".indexOf(text.charAt(0)) < 0) {
             return new Recognition(
                     asked == Format.AUTO ? Format.JEPSEN : asked,

@@ -45,7 +45,9 @@ final class TimedLine {
         String outcome = Objects.toString(parts.group(3), "ok");
         return new WrittenOperation(
                 parts.group(1),
-                new CallSyntax(line, parts.start(2) + 1).read(parts.group(2), false),
+                parts.group(2),
+                line,
+                parts.start(2) + 1,
                 from,
                 to,
                 ":" + outcome,

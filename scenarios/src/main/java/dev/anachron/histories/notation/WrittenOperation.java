@@ -11,11 +11,20 @@ import java.util.stream.Stream;
 /**
  * An operation as a teacher wrote it.
  *
+ * @param text the call with its result, which begins at this line and column
  * @param from its beginning, in nanoseconds
  * @param type how it ended: {@code :ok}, {@code :fail} or {@code :info}
  * @param version the store's number of a change; empty for none
  */
-record WrittenOperation(String client, Call call, long from, long to, String type, String version) {
+record WrittenOperation(
+        String client,
+        String text,
+        int line,
+        int column,
+        long from,
+        long to,
+        String type,
+        String version) {
     /**
      * What was asked and answered.
      *
@@ -24,9 +33,7 @@ record WrittenOperation(String client, Call call, long from, long to, String typ
     record Call(Function function, Edn key, Edn argument, Edn result) {}
 
     /** Its beginning or its end, as Jepsen would have recorded it. */
-    Event event(int process, boolean end) {
-        int line = call.key.line();
-        int column = call.key.column();
+    Event event(Call call, int process, boolean end) {
         Map<String, Edn> fields = new LinkedHashMap<>();
         fields.put(":process", new Edn.Num(process, line, column));
         fields.put(":client", new Edn.Str(client, line, column));

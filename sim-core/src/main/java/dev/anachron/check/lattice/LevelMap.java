@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Models and the implications between them. */
@@ -153,17 +154,32 @@ public final class LevelMap {
 
     /** Whether a weaker model is violated, too. That says more than this model's own violation. */
     public boolean followsFromWeaker(Map<String, Verdict> verdicts, String name) {
-        return has(name)
-                && !alone.contains(name)
-                && implied(name).stream()
-                        .anyMatch(weaker -> Lattice.is(verdicts, weaker, Status.INVALID));
+        return alone.contains(name)
+                ? provedBy(verdicts, name).isPresent()
+                : has(name)
+                        && implied(name).stream()
+                                .anyMatch(weaker -> Lattice.is(verdicts, weaker, Status.INVALID));
     }
 
     /** A violated model that this one implies and that implies no other violated one. */
     public Optional<String> brokenBelow(Map<String, Verdict> verdicts, String name) {
+        Optional<String> proving =
+                alone.contains(name) ? provedBy(verdicts, name) : Optional.empty();
+        return proving.isPresent() ? proving : allBrokenBelow(verdicts, name).findFirst();
+    }
+
+    /** All such models. */
+    public Stream<String> allBrokenBelow(Map<String, Verdict> verdicts, String name) {
         return implied(name).stream()
                 .filter(weaker -> Lattice.is(verdicts, weaker, Status.INVALID))
-                .filter(weaker -> !followsFromWeaker(verdicts, weaker))
+                .filter(weaker -> !followsFromWeaker(verdicts, weaker));
+    }
+
+    /** The weaker model whose proof has replaced this model's own. */
+    private Optional<String> provedBy(Map<String, Verdict> verdicts, String name) {
+        return allBrokenBelow(verdicts, name)
+                .filter(weaker -> includesBroken(weaker, known(verdicts.get(weaker), weaker))
+                        .equals(verdicts.get(name)))
                 .findFirst();
     }
 

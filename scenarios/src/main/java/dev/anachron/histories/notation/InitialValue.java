@@ -1,0 +1,61 @@
+package dev.anachron.histories.notation;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.history.Operation;
+import dev.anachron.text.MalformedException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The value at which the objects of a history from class start. */
+public final class InitialValue {
+    public static final String ZERO_NOTE =
+            "Objects start at 0, because 0 is read but never written. For another start, give --initial, such as --initial NIL.";
+
+    private static final Value ZERO = Value.of(0);
+
+    private InitialValue() {}
+
+    /** A value as lanes have it, such as {@code a} or {@code NIL}; null if it is none. */
+    public static @Nullable Edn written(String text) {
+        try {
+            return new CallSyntax(1, 1)
+                    .value(LookAlikes.plain(text).replaceFirst("^#\\{", "{"), "option");
+        } catch (MalformedException e) {
+            return null;
+        }
+    }
+
+    /** Whether all objects are registers, one is found at 0 although that is never written to it, and none is found empty. */
+    public static boolean isZero(List<Operation> operations) {
+        Set<String> found = new HashSet<>();
+        Set<String> written = new HashSet<>();
+        for (Operation one : operations) {
+            Command command = one.command();
+            Value seen = null;
+            Value made = null;
+            if (command instanceof Command.Read) {
+                seen = one.ok() ? one.value() : null;
+            } else if (command instanceof Command.Write write) {
+                made = write.value();
+            } else if (command instanceof Command.CompareAndSet swap) {
+                seen = one.ok() && one.mayChange() ? swap.expected() : null;
+                made = one.mayChange() ? swap.value() : null;
+            } else if (!(command instanceof Command.Delete)) {
+                return false;
+            }
+            if (Value.NIL.equals(seen)) {
+                return false;
+            } else if (ZERO.equals(seen)) {
+                found.add(command.key());
+            }
+            if (ZERO.equals(made)) {
+                written.add(command.key());
+            }
+        }
+        return !written.containsAll(found);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.anachron.histories.notation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Tells words from compact operations. {@code Wab} may write b to a, but {@code Wait} does not write "it". So a text
+ * that begins like a word is split only if another operation of the history has the same object.
+ */
+final class Spellings {
+    private static final Pattern OF_TEXT = Pattern.compile("[AR][\\p{L}\\d?]*");
+
+    /** The beginnings of English words, and the abbreviations Wr and Rd. */
+    private static final Pattern LIKE_A_WORD = Pattern.compile(
+            "(?i)(?![wr]\\p{L}(?:nil|null)$)(?:[wr][aeiouh]\\p{L}|wr[io]|(?:wr|rd)\\p{L}?(?!\\p{L}))");
+
+    private static final Pattern LETTERS = Pattern.compile("\\p{L}{2,}");
+
+    /** The operations of the history, with whether each may be a word. */
+    private record Use(CallParts parts, boolean doubtful) {}
+
+    private final List<Use> uses = new ArrayList<>();
+    private final List<String> appended;
+    private final List<String> readTexts;
+
+    /** Whether a read shows that the history appends more than a letter at a time. */
+    private final boolean appendsWords;
+
+    /** @param lanes whether the calls are those of lanes, since only these may append to a text without a name */
+    Spellings(List<String> calls, boolean lanes) {
+        for (String call : calls) {
+            CallParts parts = CallParts.of(call);
+            if (parts != null) {
+                uses.add(new Use(parts, parts.compact() && likeAWord(call)));
+            }
+        }
+        this.appended = lanes
+                ? texts(calls, "A").stream().filter(text -> !text.isEmpty()).toList()
+                : List.of();
+        this.readTexts = texts(calls, "R");
+        this.appendsWords = appended.stream()
+                .filter(text -> LETTERS.matcher(text).matches())
+                .anyMatch(text -> readTexts.stream().anyMatch(read -> read.contains(text)));
+    }
+
+    private static List<String> texts(List<String> calls, String letter) {
+        return calls.stream()
+                .filter(call -> call.startsWith(letter) && OF_TEXT.matcher(call).matches())
+                .map(call -> call.substring(1))
+                .toList();
+    }
+
+    private static boolean likeAWord(String call) {
+        return LIKE_A_WORD.matcher(call).lookingAt();
+    }
+
+    /** Whether the history appends to a text without a name, as in MIT's exams: {@code Ax}. */
+    boolean oneText() {
+        return appended.stream().anyMatch(this::isAppended);
+    }
+
+    private boolean isAppended(String text) {
+        return appendsWords || !LETTERS.matcher(text).matches();
+    }
+
+    /** Whether it appends to that text, or reads it. {@code Abort} and {@code Read} do neither. */
+    boolean isOfText(String call) {
+        if (!OF_TEXT.matcher(call).matches() || !oneText()) {
+            return false;
+        }
+        String text = call.substring(1);
+        String letters = String.join("", appended);
+        return call.startsWith("A")
+                ? isAppended(text)
+                : !likeAWord(call) || text.chars().allMatch(one -> letters.indexOf(one) >= 0);
+    }
+
+    /** Whether these parts of a text are only the letters of a word. */
+    boolean isWord(String call, CallParts parts) {
+        if (!parts.compact() || !likeAWord(call)) {
+            return false;
+        }
+        // In a text of letters only, the object is a single letter, which many words have.
+        boolean needsValue = LETTERS.matcher(call).matches() && parts.outer().length() > 1;
+        return uses.stream()
+                .filter(use -> !use.doubtful || !use.parts.name().equalsIgnoreCase(parts.name()))
+                .map(Use::parts)
+                .filter(other -> other.key().equals(parts.key()))
+                .noneMatch(other -> !needsValue
+                        || parts.outer().equals(other.outer())
+                        || parts.outer().equals(other.inner()));
+    }
+}
