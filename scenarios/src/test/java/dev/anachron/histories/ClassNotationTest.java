@@ -212,6 +212,7 @@ class ClassNotationTest {
             0 ¬ C1: |--Witem=1--| |--Ritem=1--| |--Wr1--| |--Rr1--| |--Wab--| |--Rab--| ¬ ¬ on 3 objects
             0 ¬ C1: |  Wx1  |  Rx1  |    |   Rx1 |               ¬ ¬ 3 operations
             1 ¬ C1: |--Afoo--| |--Abar--| |--Rfoo--|             ¬ ¬ Ax appends
+            1 ¬ C1: |--Ax--| |--Ayz--| |--Rx--|                  ¬ ¬ Ax appends
             0 ¬ P1: W(k)5\\\\P2:        R(k)0   R(k)5 ¬ --level sequential ¬ Objects start at 0
             1 ¬ P1: W(k)5\\\\P2:        R(k)0   R(k)5 ¬ ¬ Objects start at 0
             0 ¬ c1 read x -> 0 from 0 to 9 ms                    ¬ ¬ Objects start at 0
@@ -234,15 +235,15 @@ class ClassNotationTest {
     @CsvSource(delimiter = '¬', quoteCharacter = '`', textBlock = """
             C1: |--Wx1--         |--Rx1--|       ¬ 1:13: a bar is missing after 'Wx1'
             C1: |-Wx1-| -Rx1-|                   ¬ 1:12: a bar is missing before 'Rx1'
-            C1: |--write:1--|  |--read:nil--|    ¬ 1:8: 'write:1' begins with a word
-            C1: |--Wx1--|  |--read=1--|          ¬ 1:19: 'read=1' begins with a word
-            C1: |--We1--|  |--Read1--|           ¬ 1:19: 'Read1' begins with a word
-            C1: |--Wr1--|  |--Rd1--|             ¬ 1:8: 'Wr1' begins with a word
-            C1: |--Wa1--|  |--wait--|            ¬ 1:19: 'wait' begins with a word
-            C1: |--Wx1--|  |--Rel--|             ¬ 1:19: 'Rel' begins with a word
+            C1: |--write:1--|  |--read:nil--|    ¬ 1:8: 'write:1' may be a word
+            C1: |--Wx1--|  |--read=1--|          ¬ 1:19: 'read=1' may be a word
+            C1: |--We1--|  |--Read1--|           ¬ 1:19: 'Read1' may be a word
+            C1: |--Wr1--|  |--Rd1--|             ¬ 1:8: 'Wr1' may be a word
+            C1: |--Wa1--|  |--wait--|            ¬ 1:19: 'wait' may be a word
+            C1: |--Wx1--|  |--Rel--|             ¬ 1:19: 'Rel' may be a word
             C1: |--Wx1--|  |--ACK--|             ¬ 1:19: 'ACK' is no operation
             C1: |--Ax--|  |--Abort--|  |--Rx--|  ¬ 1:18: 'Abort' is no operation
-            C1: |--Ax--|  |--Read--|             ¬ 1:18: 'Read' begins with a word
+            C1: |--Ax--|  |--Read--|             ¬ 1:18: 'Read' may be a word
             c2 read x returns 1 from 1 to 2 ms   ¬ 1:4: 'read x returns 1' is no operation
             C1: |--Wx1--| (we invoke it twice)   ¬ 1:15: this stands after the last bar
             - P1: W(x)a                          ¬ 1:1: this is no lane

@@ -17,7 +17,10 @@ final class Spellings {
 
     private static final Pattern LETTERS = Pattern.compile("\\p{L}{2,}");
 
-    /** The operations of the history, with whether each may be a word. */
+    /** Letters that may be the rest of a word with A. */
+    private static final Pattern AFTER_A = Pattern.compile("(?i)[b-w]\\p{L}+");
+
+    /** An operation of the history, and whether it may be a word. */
     private record Use(CallParts parts, boolean doubtful) {}
 
     private final List<Use> uses = new ArrayList<>();
@@ -61,7 +64,7 @@ final class Spellings {
     }
 
     private boolean isAppended(String text) {
-        return appendsWords || !LETTERS.matcher(text).matches();
+        return appendsWords || !AFTER_A.matcher(text).matches();
     }
 
     /** Whether it appends to that text, or reads it. {@code Abort} and {@code Read} do neither. */
