@@ -6,6 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.ReplicationClaim;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
@@ -13,6 +14,7 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Compares claims about the copies of a change with a {@link Ledger}. */
@@ -47,6 +49,8 @@ final class CopyAuditor {
                     && around(claim)
                             .anyMatch(then ->
                                     !holdings.surelyHas(then.of(lacked.node()), lacked.change()));
+        } else if (claim instanceof ReplicationClaim.Unrepaired left) {
+            return exists(left.change()) && isUnrepaired(left);
         } else if (claim instanceof ReplicationClaim.Behind behind) {
             return exists(behind.change())
                     && acts(behind.node(), claim)
@@ -190,5 +194,30 @@ final class CopyAuditor {
                 && (message.from().equals(led.later().node())
                         || DescriptionSearch.saysNumber(
                                 message.message(), later.era(), later.epoch()));
+    }
+
+    private boolean isUnrepaired(ReplicationClaim.Unrepaired left) {
+        Operation read = left.read();
+        Ledger then = after(left);
+        List<Operation> all = auditor.run.history().operations();
+        List<NodeId> outdated = trace.of(Noted.class)
+                .filter(noted -> read.invokedNanos() <= noted.atNanos()
+                        && noted.atNanos() <= read.returnedNanos())
+                .flatMap(noted -> noted.fact() instanceof Fact.Served served
+                                && served.client().equals(read.client())
+                        ? served.heard().stream()
+                        : Stream.empty())
+                .filter(heard -> !heard.version().equals(read.version()))
+                .map(Fact.Served.Heard::replica)
+                .toList();
+        return all.contains(read)
+                && read.version().equals(left.change().version())
+                && all.stream()
+                        .anyMatch(later ->
+                                later.invokedNanos() == left.atNanos() && read.precedes(later))
+                && !left.nodes().isEmpty()
+                && outdated.containsAll(left.nodes())
+                && left.nodes().stream()
+                        .noneMatch(node -> holdings.surelyHas(then.of(node), left.change()));
     }
 }

@@ -25,6 +25,10 @@ public sealed interface ReplicationClaim extends Claim {
     /** A node did not have a change. */
     record Lacked(long atNanos, Change change, NodeId node) implements ReplicationClaim {}
 
+    /** An earlier read had returned a change, and had heard from nodes that lacked it. They still lacked it when a later read began. */
+    record Unrepaired(long atNanos, Operation read, Change change, List<NodeId> nodes)
+            implements ReplicationClaim {}
+
     /**
      * A node had executed its log only up to an earlier entry.
      *

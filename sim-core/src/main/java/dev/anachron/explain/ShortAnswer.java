@@ -140,12 +140,14 @@ public final class ShortAnswer {
             List.of(ReplicationClaim.InPlace.class),
             List.of(
                     ReplicationClaim.Overlap.class,
+                    ReplicationClaim.Unrepaired.class,
                     Path.Refused.class,
                     Step.Stated.class,
                     ReplicationClaim.Confirmed.class,
                     Path.Messages.class),
             List.of(
                     ReplicationClaim.Heard.class,
+                    ReplicationClaim.Unrepaired.class,
                     ReplicationClaim.Confirmed.class,
                     Path.Refused.class,
                     Step.Stated.class,

@@ -298,14 +298,12 @@ final class ChangePaths {
 
     /** Tells where the messages ended that would have brought it to nodes which lacked it. */
     void tellMessages(List<NodeId> lacking, long neededNanos) {
+        tellHints(lacking, neededNanos);
         tellMessages(lacking, neededNanos, false);
     }
 
-    /** The same, and if wanted also of messages that arrived and changed nothing. */
-    void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
-        Operation told = change.operation();
-        // A coordinator without a copy sends it before any replica has it.
-        Noted made = copies.presence().made();
+    /** Tells of the first hints that were kept for nodes which lacked it. */
+    void tellHints(List<NodeId> lacking, long neededNanos) {
         story.trace()
                 .of(Noted.class)
                 .filter(noted -> noted.atNanos() <= neededNanos
@@ -315,6 +313,13 @@ final class ChangePaths {
                 .limit(1)
                 .forEach(hinted ->
                         lacking.forEach(node -> new NodeRules(story).tellRuleOf(hinted, node)));
+    }
+
+    /** Tells only of the messages, and if wanted also of those that arrived and changed nothing. */
+    void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
+        Operation told = change.operation();
+        // A coordinator without a copy sends it before any replica has it.
+        Noted made = copies.presence().made();
         long sinceNanos = Math.min(
                 made == null ? SimTime.NEVER : made.atNanos(),
                 madeNanos(told == null || explained ? neededNanos : told.invokedNanos()));

@@ -133,7 +133,7 @@ public final class ReadStory {
         if (repeated.isPresent()) {
             return story.end(sinceNanos, repeated.get().atNanos(), repeated.get());
         } else if (change != null) {
-            sinceNanos = follow(change);
+            sinceNanos = follow(change, wrong.before());
         } else {
             tellWithoutChange(blamed);
         }
@@ -196,7 +196,7 @@ public final class ReadStory {
     }
 
     /** Follows the change up to the answer; returns when it was made. */
-    private long follow(Change change) {
+    private long follow(Change change, @Nullable Operation before) {
         long answeredNanos = exchange.answeredNanos();
         ChangePaths paths = new ChangePaths(
                 story,
@@ -212,13 +212,41 @@ public final class ReadStory {
         List<NodeId> concerned = lacking.stream().allMatch(copies::got) && !copies.losses.isEmpty()
                 ? story.part.shard().nodes()
                 : lacking;
-        paths.tellMessages(
-                concerned.stream()
-                        .filter(node -> !copies.gains.containsKey(node))
-                        .toList(),
-                answeredNanos,
-                exchange.heard().isEmpty());
+        List<NodeId> unreached = concerned.stream()
+                .filter(node -> !copies.gains.containsKey(node))
+                .toList();
+        boolean unrepaired = before != null && tellUnrepaired(before, change, copies, unreached);
+        // A hint promises nothing about the order of reads, unless it counted for the write's
+        // quorum.
+        if (!unrepaired
+                || story.told()
+                        .all(ReplicationClaim.Confirmed.class)
+                        .anyMatch(write -> !write.hints().isEmpty())) {
+            paths.tellHints(unreached, answeredNanos);
+        }
+        paths.tellMessages(unreached, answeredNanos, exchange.heard().isEmpty());
         return paths.madeNanos(answer.invokedNanos());
+    }
+
+    /** Tells if the read that had seen the change left it missing at replicas which both reads asked; returns whether it did. */
+    private boolean tellUnrepaired(
+            Operation before, Change change, Copies copies, List<NodeId> unreached) {
+        if (!(copies.presence() instanceof VersionPresence versions)
+                || !before.isRead()
+                || !before.precedes(answer)
+                || !before.version().equals(change.version())) {
+            return false;
+        }
+        List<Fact.Served.Heard> heard = Exchange.of(before, story.trace()).heard();
+        List<NodeId> nodes = heard.stream()
+                .filter(one -> !versions.covers(one.version()) && unreached.contains(one.replica()))
+                .map(Fact.Served.Heard::replica)
+                .toList();
+        if (nodes.isEmpty() || heard.stream().noneMatch(one -> versions.covers(one.version()))) {
+            return false;
+        }
+        story.add(new ReplicationClaim.Unrepaired(answer.invokedNanos(), before, change, nodes));
+        return true;
     }
 
     /** The version that the answered change made, which hides what its node had before. */

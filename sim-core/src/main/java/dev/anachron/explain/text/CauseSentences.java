@@ -37,6 +37,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     /** The kinds of claims whose sentences in the story are plain enough. */
     private static final List<Class<?>> PLAIN = List.of(
             ReplicationClaim.Rule.class,
+            ReplicationClaim.Unrepaired.class,
             ReplicationClaim.ClockError.class,
             ReplicationClaim.OfVersions.class,
             ReplicationClaim.Believed.class,
@@ -77,6 +78,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     Stream<String> wordings() {
         String mechanism = mechanism().map(this::of).orElse("");
         Stream<String> more = Stream.of(
+                        story.last(ReplicationClaim.Unrepaired.class),
                         story.last(ReplicationClaim.Rule.class),
                         story.last(ReplicationClaim.ClockError.class),
                         story.last(TransactionClaim.Unchecked.class))
