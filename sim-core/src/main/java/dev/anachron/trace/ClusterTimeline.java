@@ -259,7 +259,30 @@ public final class ClusterTimeline {
 
     /** The logs and versions of the nodes after all events of a moment. */
     public SortedMap<NodeId, ReplicaState> statesAt(long atNanos) {
-        return replay(atNanos, (noted, state, starting) -> {});
+        SortedMap<NodeId, ReplicaState> states = replay(atNanos, (noted, state, starting) -> {});
+        for (Span<ProcessChanged> stop : stops()) {
+            if (stop.fromNanos() == 0 && stop.contains(atNanos)) {
+                NodeId node = stop.began().node();
+                givenLog(node)
+                        .forEach(entry -> states.computeIfAbsent(
+                                        node,
+                                        unused -> new ReplicaState(node, new LinkedHashMap<>()))
+                                .take(entry));
+            }
+        }
+        return states;
+    }
+
+    /** A node notes the log that the scenario gave it only when it first starts, which may be after the run. */
+    private Stream<Fact> givenLog(NodeId node) {
+        return Stream.concat(trace.of(Insight.class), trace.aftermath().onDisks().stream())
+                .flatMap(event -> event instanceof ProcessChanged changed
+                        ? changed.notes().stream()
+                        : event instanceof Noted noted ? Stream.of(noted) : Stream.<Noted>empty())
+                .filter(noted -> noted.node().equals(node))
+                .takeWhile(noted ->
+                        noted.cause() == TraceEvent.NO_INPUT && noted.fact() instanceof Fact.Append)
+                .map(Noted::fact);
     }
 
     private static final class Replay {

@@ -27,6 +27,9 @@ public final class Palette {
             case SECOND -> 0x009E73;
             case FOURTH -> 0xCC79A7;
             case FIFTH -> 0x999933;
+            case EIGHTH -> 0x1AA7EC;
+            case NINTH -> 0x8C510A;
+            case TENTH -> 0x1F3FFF;
         };
     }
 

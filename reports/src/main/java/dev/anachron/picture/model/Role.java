@@ -45,10 +45,17 @@ public enum Role {
     FOURTH,
     FIFTH,
     SIXTH,
-    SEVENTH;
+    SEVENTH,
+    /** Only for the terms of whole logs, of which a picture has more than a chart has lines. */
+    EIGHTH,
+    NINTH,
+    TENTH;
 
     private static final List<Role> NUMBERED =
             List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH);
+
+    private static final List<Role> OF_TERMS =
+            List.of(SECOND, THIRD, FOURTH, FIFTH, EIGHTH, NINTH, SIXTH, TENTH, SEVENTH);
 
     /** The role for a number from 0. The eighth one has the colour of the first again. */
     public static Role numbered(int number) {
@@ -58,6 +65,11 @@ public enum Role {
     /** As {@link #numbered}, without the black of ordinary marks. */
     public static Role coloured(long number) {
         return NUMBERED.get(1 + (int) (number % (NUMBERED.size() - 1)));
+    }
+
+    /** As {@link #coloured}, with nine colours. */
+    public static Role ofTerm(int number) {
+        return OF_TERMS.get(number % OF_TERMS.size());
     }
 
     /**
