@@ -20,7 +20,8 @@
 <h1>${page.question()}</h1>
 !{var story = page.summary().design().story();}
 @if(!story.text().isEmpty())<p class="lead">${story.text()}</p>@endif
-@if(page.isJudged())<p class="cast">@template.badge(badge = page.met()) ${page.answer().meetingExpectations().orElse("")}</p>@endif
+@for(var winners : page.answer().winners().stream().toList())<p class="lead">${winners}</p>
+@endfor@if(page.isJudged())<p class="cast">@template.badge(badge = page.met()) ${page.answer().meetingExpectations().orElse("")}</p>@endif
 </header>
 <main>
 !{var charts = page.charts();}

@@ -1,5 +1,6 @@
 package dev.anachron.answer;
 
+import dev.anachron.base.Enumerations;
 import dev.anachron.check.Measure;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.report.BrokenPromises;
@@ -11,6 +12,7 @@ import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.ExpectationResult;
 import dev.anachron.sweep.Tally.Seeds;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,8 +40,38 @@ public record SweepAnswer(Summary summary) {
 
     /** All sentences; empty if the table says all. */
     public String text() {
-        return Stream.concat(meetingExpectations().stream(), caveats().stream())
+        return Stream.of(winners().stream(), meetingExpectations().stream(), caveats().stream())
+                .flatMap(sentences -> sentences)
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Who won the elections of a sweep without clients; empty for other sweeps. */
+    public Optional<String> winners() {
+        Map<String, List<String>> byResult = new LinkedHashMap<>();
+        summary.tallies().stream()
+                .filter(Tally::hasOnlyElections)
+                .forEach(tally -> byResult.computeIfAbsent(
+                                winner(tally), unused -> new ArrayList<>())
+                        .add("‘" + name(tally) + "’"));
+        List<String> sentences = new ArrayList<>();
+        byResult.forEach((result, names) -> sentences.add("In "
+                + (names.size() == summary.tallies().size()
+                        ? (names.size() == 1 ? "this sweep" : "every setting")
+                        : names.size() > NAMES_AT_MOST
+                                ? names.size() + " settings"
+                                : Enumerations.all(names))
+                + ", " + result + "."));
+        return Optional.of(String.join(" ", sentences)).filter(text -> !text.isEmpty());
+    }
+
+    private static String winner(Tally tally) {
+        Map<String, Long> elected = tally.elected();
+        if (tally.nobodyElected() > 0) {
+            return elected.isEmpty() ? "nobody won" : "some runs had no winner";
+        }
+        return elected.values().stream().allMatch(runs -> runs == tally.ended())
+                ? Enumerations.all(List.copyOf(elected.keySet())) + " won"
+                : "every run had a winner, but not always the same";
     }
 
     public String name(Tally tally) {

@@ -1,5 +1,6 @@
 package dev.anachron.sweep;
 
+import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.LatencyRange;
 import dev.anachron.report.BrokenPromises;
@@ -90,7 +91,7 @@ public record Curves(
                         .rangeTo(ofTable(due, clients).estimates().get(setting)));
     }
 
-    /** Without {@code about}: the first expectation, or else the gravest promise that broke. */
+    /** Without {@code about}: the first expectation, or else the gravest promise that broke, or without clients the elections. */
     private static Optional<String> subject(List<Tally> tallies) {
         return Stream.concat(
                         tallies.stream()
@@ -99,7 +100,9 @@ public record Curves(
                         tallies.stream()
                                 .flatMap(one -> one.mainlyBroken().keySet().stream())
                                 .sorted(BrokenPromises.gravestFirst()))
-                .findFirst();
+                .findFirst()
+                .or(() -> Optional.of(Elections.NAME)
+                        .filter(name -> tallies.stream().allMatch(Tally::hasOnlyElections)));
     }
 
     private static void add(Tally tally, Summary.Runs runs, List<Curve> curves) {

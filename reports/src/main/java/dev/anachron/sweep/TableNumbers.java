@@ -4,6 +4,7 @@ import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.LeaderChanges;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.ShownLatency;
@@ -13,6 +14,7 @@ import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.OfferedLoad;
+import dev.anachron.trace.RoleSpan;
 
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -56,6 +58,7 @@ public record TableNumbers(
             TableNumbers.WRITE_OUTAGE,
             "lost-writes",
             "aborts",
+            Elections.NAME,
             LeaderChanges.NAME);
 
     /** The measures of which a table shows the largest of all runs, since a mean would hide a rare one. */
@@ -80,6 +83,12 @@ public record TableNumbers(
     /** 1 if no client skips requests while it waits for an answer, otherwise 0. */
     public static final String ALL_OPEN = "clients.open";
 
+    /** Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0. */
+    public static final String NOBODY_ELECTED = "nobody-elected";
+
+    /** Before a node's name, for the same runs: 1 if it was elected, otherwise 0. */
+    static final String ELECTED = "elected@";
+
     /**
      * Measures a run.
      *
@@ -92,6 +101,9 @@ public record TableNumbers(
         SortedMap<String, Double> numbers = measuring(run);
         numbers.put(FEW_STEPS, OfferedLoad.showsAvailability(judged) ? 0.0 : 1.0);
         numbers.put(ALL_OPEN, OfferedLoad.hasClosedClients(judged) ? 0.0 : 1.0);
+        if (run.history().operations().isEmpty() && judged.hasRoles()) {
+            addElected(run, numbers);
+        }
         List<String> atLeast = new ArrayList<>();
         for (String name :
                 Stream.concat(ofClients(clients), asked.stream()).distinct().toList()) {
@@ -117,6 +129,17 @@ public record TableNumbers(
         numbers.replaceAll((name, number) -> RunLine.Ran.asWritten(number));
         return new TableNumbers(
                 clients, numbers, atLeast, BrokenPromises.ofRunAbout(subject, judged));
+    }
+
+    private static void addElected(Dossier run, SortedMap<String, Double> numbers) {
+        List<NodeId> elected = run.parts().stream()
+                .flatMap(part -> part.timeline().leaderships().stream())
+                .map(RoleSpan::node)
+                .toList();
+        numbers.put(NOBODY_ELECTED, elected.isEmpty() ? 1.0 : 0.0);
+        run.parts().stream()
+                .flatMap(part -> part.shard().nodes().stream())
+                .forEach(node -> numbers.put(ELECTED + node, elected.contains(node) ? 1.0 : 0.0));
     }
 
     private static SortedMap<String, Double> measuring(Dossier run) {

@@ -164,6 +164,29 @@ public final class Tally {
         return ofTable.getOrDefault(name, new Moments()).mean();
     }
 
+    /** Whether its runs have elections to show, and no clients. */
+    public boolean hasOnlyElections() {
+        return ofTable.containsKey(TableNumbers.NOBODY_ELECTED);
+    }
+
+    /** Of such runs, the number in which no node was elected. */
+    public long nobodyElected() {
+        return Math.round(tableMean(TableNumbers.NOBODY_ELECTED) * ended);
+    }
+
+    /** The nodes that were elected in such runs, each with the number of these runs. */
+    public SortedMap<String, Long> elected() {
+        SortedMap<String, Long> elected = new TreeMap<>();
+        ofTable.forEach((name, share) -> {
+            if (name.startsWith(TableNumbers.ELECTED) && share.mean() > 0) {
+                elected.put(
+                        name.substring(TableNumbers.ELECTED.length()),
+                        Math.round(share.mean() * ended));
+            }
+        });
+        return elected;
+    }
+
     private static Seeds named(Map<String, Seeds> map, String name) {
         return map.computeIfAbsent(name, unused -> new Seeds());
     }

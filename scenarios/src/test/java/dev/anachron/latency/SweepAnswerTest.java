@@ -30,6 +30,27 @@ class SweepAnswerTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void aSweepWithoutClientsShowsItsElections() throws IOException {
+        SweepRun sweep =
+                SweepRun.of(folder, """
+                duration: 200ms
+                cluster:
+                  protocol: raft
+                  nodes: [S1, S2, S3]
+                  settings: { election-timeout: 10s..20s }
+                  logs: { S1: [1, 2], S2: [1, 1], S3: [1] }
+                faults: [{ at: 50ms, timeout: S3 }]
+                """, "--seeds", "1..2", "--set", "faults.1.timeout=S1,S2,S3");
+        assertThat(sweep.said())
+                .contains(
+                        "elections winner S1 1 S1 S2 1 S2 S3 0 nobody",
+                        "S2’, S2 won.",
+                        "S3’, nobody won.");
+        assertThat(sweep.summary().toString()).contains("S3’, nobody won.");
+        assertThat(sweep.out().resolve("report.html")).content().contains("S3’, nobody won.");
+    }
+
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             latency.read.p50  | network.latency: { from: 1ms, to: 16ms, points: 3, scale: log } | 0 | 4ms 8 ms (8 ms to 8 ms) & held in these runs: linearizability

@@ -62,6 +62,10 @@ final class SweepText {
                 .filter(Files::exists)
                 .findFirst()
                 .ifPresent(chart -> terminal.out().println("Chart: " + chart));
+        answer.winners().ifPresent(winners -> {
+            layout.line("");
+            layout.line(winners);
+        });
         answer.replay().ifPresent(replay -> {
             layout.line("");
             layout.line(replay.introduction());

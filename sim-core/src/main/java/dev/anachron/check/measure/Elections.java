@@ -6,8 +6,10 @@ import dev.anachron.check.Silence;
 
 /** The number of elections of a leader. */
 public final class Elections extends AbstractMeasure {
+    public static final String NAME = "elections";
+
     public Elections() {
-        super("elections", "How many epochs (terms, views) had a leader; the shards' together.");
+        super(NAME, "How many epochs (terms, views) had a leader; the shards' together.");
     }
 
     @Override
