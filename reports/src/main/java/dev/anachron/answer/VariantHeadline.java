@@ -3,10 +3,12 @@ package dev.anachron.answer;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.report.ElectionAttempt;
+import dev.anachron.report.ElectionWinners;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
@@ -108,7 +110,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                                 "",
                                 (shown.lead() == Lead.LAST_STEP
                                                 ? Steps.outcomes(judged)
-                                                : ElectionAttempt.outcomes(judged, 1))
+                                                : List.of(new ElectionWinners(judged).withVotes()))
                                         .get(0),
                                 "",
                                 "")
@@ -162,7 +164,10 @@ public record VariantHeadline(String value, String what, String but, String styl
                         || measured.result().failures().areAll());
         String noun = MeasureWords.of(subject).after(value)
                 + SelectedMeasure.suffix(subject)
-                + UnspreadWrites.suffix(judged, subject);
+                + UnspreadWrites.suffix(judged, subject)
+                + (subject.equals(Elections.NAME) && ElectionAttempt.areStaged(judged)
+                        ? ": " + new ElectionWinners(judged).text()
+                        : "");
         return new VariantHeadline(Findings.text(judged, subject), noun, hidden.orElse(""), "");
     }
 }

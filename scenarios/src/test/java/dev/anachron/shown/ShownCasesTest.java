@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Story;
 import dev.anachron.page.VariantView;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.picture.view.summary.SummaryPicture;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +53,8 @@ class ShownCasesTest {
             refused-after-pause      | Refused after 1.95 s                                | Timed out
             retried-after-others     | Other transactions had committed meanwhile          | No violation was found
             never-acknowledged       | had been acknowledged or read                       | An acknowledged change was lost
+            no-repair                | had found B out of date, but had not repaired it    | hint
+            timeout-picks-leader     | The write x=2 by ann got no answer                  | lost the election
             """)
     void theTerminalSaysWhatHappened(String file, String said, String unsaid) throws Exception {
         assertThat(Shown.ofFile(file).terminal()).contains(said).doesNotContain(unsaid);
@@ -220,17 +228,47 @@ class ShownCasesTest {
         assertThat(shown.page().shown().glance().kind() == PictureKind.STEPS).isEqualTo(drawn);
     }
 
-    @Test
-    void aFrameGoesRoundTheNodesThatAnswered() throws Exception {
+    @ParameterizedTest(name = "{0}, {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            quorum, settings: { write-quorum: 2 } | crash: n3                   | n1 n2
+            quorum, settings: { write-quorum: 2 } | partition: [[n1, n3], [n2]] | n1 n3
+            raft                                  | crash: n3                   | n1 n2
+            raft                                  | partition: [[n1, n3], [n2]] | n1 n3
+            """)
+    void aFrameGoesRoundTheNodesThatAnswered(String protocol, String fault, String framed)
+            throws Exception {
         Shown shown = Shown.of("""
                 duration: 2s
-                cluster: { protocol: quorum, nodes: 3, settings: { write-quorum: 2 } }
+                cluster: { nodes: 3, protocol: %s }
                 clients: [{ name: c, sees: n1 }]
                 script: [{ at: 1s, client: c, write: { x: 1 } }]
-                faults: [{ at: 500ms, crash: n3 }]
-                """);
+                faults: [%s{ at: 500ms, %s }]
+                """.formatted(
+                protocol, protocol.equals("raft") ? "{ at: 10ms, timeout: n1 }, " : "", fault));
         Drawing steps = shown.page().shown().steps().drawing();
-        assertThat(steps.description()).contains("n1: 1.", "n2: 1.", "n3: down.");
+        List<Box> frames = steps.marks().stream()
+                .flatMap(mark -> mark instanceof Mark.Boxes drawn
+                                && drawn.style() instanceof Style.Paint paint
+                                && paint.pen() == Pen.THICK
+                        ? drawn.boxes().stream()
+                        : Stream.empty())
+                .toList();
+        assertThat(steps.texts().stream()
+                        .filter(name -> name.words().matches("n\\d"))
+                        .filter(name -> frames.stream()
+                                .anyMatch(frame ->
+                                        frame.x() < name.at().x() && name.at().x() < frame.right()))
+                        .map(Text::words))
+                .containsExactly(framed.split(" ", -1));
         assertThat(Shown.words(steps)).contains("A frame");
+    }
+
+    @Test
+    void aScriptIsNotAnsweredWithTheAbsenceOfViolations() throws Exception {
+        assertThat(Shown.ofFile("timeout-picks-leader", "faults.2.crash=n2")
+                        .page()
+                        .bareAnswer())
+                .startsWith("The write x=2 by ann was acknowledged")
+                .doesNotContain("No violation");
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.answer.VariantHeadline;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Simulation;
@@ -10,11 +11,13 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.report.ElectionAttempt;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,9 +107,92 @@ class StagedElectionTest {
                 "variants: {",
                 "variants: { b: { faults.2.timeout: b }, c: { faults.2.timeout: c },"
                         + " short: { faults.2.timeout: e },"));
-        String others = "In the other variants, c and d won, and b, e (in ‘short’) and f lost.";
+        String others =
+                "In the other variants, c and d won, and nobody won in ‘b’, ‘short’ and ‘f’.";
         assertThat(shown.page().bareAnswer()).contains(others);
         assertThat(shown.terminal()).endsWith(others + " ");
+    }
+
+    @Test
+    void figureSevenGivesTheWholeKey() throws Exception {
+        Shown shown = Shown.of(new Library().find("figure-seven").text());
+        assertThat(shown.page().bareAnswer())
+                .startsWith("In ‘a’, a won")
+                .endsWith("c and d won, and nobody won in ‘b’, ‘e’ and ‘f’.");
+        assertThat(labels(shown))
+                .contains("1 election: c won term 8", "0 elections: nobody won term 8");
+        assertThat(entries(shown)
+                        .map(entry -> ((Mark.Boxes) entry.mark()).style())
+                        .distinct())
+                .as("the colours of eight terms")
+                .hasSize(8);
+    }
+
+    @Test
+    void aRaceIsToldByItsWinner() throws Exception {
+        Shown shown = Shown.ofFile("winner-not-named");
+        String answer =
+                "In ‘p3-185ms’, P2 won the election of term 2 with its own vote and those of P4 and P5."
+                        + " In the other variants, P3 (in ‘p3-145ms’) won, and nobody won in ‘p3-165ms’.";
+        assertThat(shown.page().bareAnswer()).isEqualTo(answer);
+        assertThat(shown.terminal()).endsWith(answer + " ");
+        assertThat(labels(shown))
+                .map(label -> label.replaceAll(" with .*", ""))
+                .containsExactly(
+                        "P2 won the election of term 2",
+                        "P3 won the election of term 2",
+                        "nobody won term 2");
+    }
+
+    @Test
+    void aLaterWinnerIsNotTakenForThatOfASplitVote() throws Exception {
+        String yaml = Files.readString(Shown.FOLDER.resolve("winner-not-named.yaml"))
+                .replace("timeout: P3 }", "timeout: P3 }, { at: 300ms, timeout: P4 }");
+        assertThat(Shown.of(yaml).page().bareAnswer())
+                .contains("nobody won term 2, and P4 won term 3 (in ‘p3-165ms’)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash: n3", "pause: n3", "for: 100ms, crash: n3"})
+    void aNodeThatStopsAtTheStartHasItsGivenLog(String fault) throws Exception {
+        Shown shown = Shown.of(STAGE.formatted(
+                3,
+                "{ n3: [7] }",
+                "{ at: 0ms, " + fault + " }, { at: 1ms, crash: n2 }, { at: 50ms, timeout: n1 }"));
+        assertThat(entries(shown).map(Mark.Titled::title)).containsExactly("7", "7");
+    }
+
+    private static Stream<Mark.Titled> entries(Shown shown) {
+        return shown.page().shown().glance().drawing().marks().stream()
+                .flatMap(mark ->
+                        mark instanceof Mark.Titled entry ? Stream.of(entry) : Stream.empty());
+    }
+
+    private static List<String> labels(Shown shown) {
+        return shown.report().variants().stream()
+                .map(one -> VariantHeadline.ofCard(one, shown.report()).text())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | { at: 10ms, timeout: n1 }
+            false | { at: 10ms, timeout: n1 }, { at: 200ms, timeout: n2 }, { at: 1s, crash: [n1, n2] }
+            true  | { at: 10ms, timeout: n1 }, { at: 1s, timeout: n2 }
+            true  | { at: 400ms, for: 110ms, crash: n3 }, { at: 511ms, timeout: n3 }
+            """)
+    void timeoutsThatOnlyPickLeadersStageNoElection(boolean staged, String faults)
+            throws Exception {
+        assertThat(ElectionAttempt.areStaged(
+                        judged(new Source("case.yaml", """
+                duration: 6s
+                cluster: { protocol: raft, nodes: 3 }
+                clients: [{ name: c, sees: [n1, n2] }]
+                script: [{ at: 450ms, client: c, write: { x: 1 } }]
+                faults: [%s]
+                """.formatted(faults)), 1)
+                                .get(0)))
+                .isEqualTo(staged);
     }
 
     @Test

@@ -1,0 +1,141 @@
+package dev.anachron.report;
+
+import dev.anachron.base.Enumerations;
+import dev.anachron.base.NodeId;
+import dev.anachron.report.ElectionAttempt.Result;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Who won each term of a variant with forced elections. The last attempt does not tell, since it usually loses a race. */
+public final class ElectionWinners {
+    private static final int CLAUSES_AT_MOST = 6;
+
+    private final Judged judged;
+    private final List<ElectionAttempt> attempts;
+    private final SortedMap<Long, List<ElectionAttempt>> byTerm = new TreeMap<>();
+
+    public ElectionWinners(Judged judged) {
+        this.judged = judged;
+        this.attempts = new VoteCounter(judged.dossier()).attempts();
+        attempts.forEach(one ->
+                byTerm.computeIfAbsent(one.term(), term -> new ArrayList<>()).add(one));
+    }
+
+    /** {@code nobody won terms 2 to 3, and P3 won term 4}. */
+    public String text() {
+        if (attempts.isEmpty()) {
+            return "no server stood for election"
+                    + (ElectionAttempt.hasGivenLogs(judged)
+                            ? ", and whether the given logs can arise is not checked"
+                            : "");
+        }
+        List<String> clauses = new ArrayList<>();
+        List<Long> terms = List.copyOf(byTerm.keySet());
+        int first = 0;
+        for (int i = 0; i < terms.size(); i++) {
+            long term = terms.get(i);
+            if (!isLost(term) || i + 1 == terms.size() || !isLost(terms.get(i + 1))) {
+                clauses.add(
+                        first < i
+                                ? "nobody won terms " + terms.get(first) + " to " + term
+                                : ofTerm(term));
+                first = i + 1;
+            }
+        }
+        return clauses.size() > CLAUSES_AT_MOST
+                ? String.join(", ", clauses.subList(0, CLAUSES_AT_MOST))
+                        + ", and more terms followed"
+                : joined(clauses);
+    }
+
+    /** The same, with the votes if a single attempt says it all. */
+    public String withVotes() {
+        List<ElectionAttempt> won =
+                attempts.stream().filter(ElectionAttempt::won).toList();
+        if (byTerm.size() == 1 && won.size() == 1) {
+            return won.get(0).outcome();
+        }
+        return attempts.size() == 1
+                ? (isLost(byTerm.firstKey()) ? "nobody won: " : "")
+                        + attempts.get(0).outcome()
+                : text();
+    }
+
+    /** A clause for each of the last attempts, after the result if they would hide it. */
+    public List<String> withAttempts(int most) {
+        boolean evident = attempts.size() == 1
+                || (attempts.size() <= most && attempts.stream().anyMatch(ElectionAttempt::won));
+        return Stream.concat(
+                        evident ? Stream.<String>empty() : Stream.of(text()),
+                        attempts.stream()
+                                .skip(Math.max(0, attempts.size() - most))
+                                .map(ElectionAttempt::outcome))
+                .toList();
+    }
+
+    /** {@code c and P3 (in ‘early’) won, and nobody won in ‘f’}; empty if none of the variants forces an election. */
+    public static String ofEach(List<Judged> variants) {
+        List<String> winners = new ArrayList<>();
+        List<String> nobody = new ArrayList<>();
+        List<String> longer = new ArrayList<>();
+        for (Judged one : variants.stream().filter(ElectionAttempt::areForced).toList()) {
+            String variant = one.variant().name();
+            String quoted = "‘" + variant + "’";
+            ElectionWinners own = new ElectionWinners(one);
+            List<NodeId> won = winners(own.attempts);
+            if (own.byTerm.size() == 1 && won.size() == 1) {
+                String name = won.get(0).name();
+                winners.add(name.equals(variant) ? name : name + " (in " + quoted + ")");
+            } else if (own.byTerm.keySet().stream().allMatch(own::isLost)) {
+                nobody.add(quoted);
+            } else {
+                longer.add(own.text() + " (in " + quoted + ")");
+            }
+        }
+        List<String> clauses = new ArrayList<>();
+        if (!winners.isEmpty()) {
+            clauses.add(Enumerations.all(winners) + " won");
+        }
+        if (!nobody.isEmpty()) {
+            clauses.add("nobody won in " + Enumerations.all(nobody));
+        }
+        clauses.addAll(longer);
+        return String.join(longer.isEmpty() ? ", and " : "; ", clauses);
+    }
+
+    private String ofTerm(long term) {
+        List<NodeId> won = winners(in(term));
+        if (isLost(term)) {
+            return "nobody won term " + term;
+        }
+        return won.isEmpty()
+                ? "nobody had won term " + term + " yet when the run ended"
+                : NodeId.list(won) + " won term " + term;
+    }
+
+    private boolean isLost(long term) {
+        return in(term).stream().allMatch(one -> one.result() == Result.LOST);
+    }
+
+    private List<ElectionAttempt> in(long term) {
+        return byTerm.getOrDefault(term, List.of());
+    }
+
+    private static List<NodeId> winners(List<ElectionAttempt> attempts) {
+        return attempts.stream()
+                .filter(ElectionAttempt::won)
+                .map(ElectionAttempt::candidate)
+                .toList();
+    }
+
+    private static String joined(List<String> clauses) {
+        int last = clauses.size() - 1;
+        return last == 0
+                ? clauses.get(0)
+                : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
+    }
+}
