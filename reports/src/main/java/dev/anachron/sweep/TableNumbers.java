@@ -14,6 +14,7 @@ import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.OfferedLoad;
+import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.trace.RoleSpan;
 
 import java.io.Serializable;
@@ -77,6 +78,9 @@ public record TableNumbers(
     /** 1 if the window leaves out the first election, otherwise 0. */
     public static final String AFTER_ELECTION = "window.after-election";
 
+    /** 1 if most of a fault came before the window; otherwise it is left out. */
+    public static final String EARLY_FAULT = "window.early-fault";
+
     /** 1 if the run has too few requests for a share of time, otherwise 0. */
     public static final String FEW_STEPS = "clients.few-steps";
 
@@ -103,6 +107,9 @@ public record TableNumbers(
         numbers.put(ALL_OPEN, OfferedLoad.hasClosedClients(judged) ? 0.0 : 1.0);
         if (run.history().operations().isEmpty() && judged.hasRoles()) {
             addElected(run, numbers);
+        }
+        if (UnmeasuredTime.hasEarlyFault(judged)) {
+            numbers.put(EARLY_FAULT, 1.0);
         }
         List<String> atLeast = new ArrayList<>();
         for (String name :

@@ -115,7 +115,7 @@ record OutageAuditor(Auditor auditor) {
     private boolean isMeasured(OutageClaim.Outage told) {
         Interval window = auditor.run.load().measuring().window();
         return told.measuredNanos() == told.atNanos() - told.fromNanos()
-                || Outages.of(auditor.run)
+                || Outages.of(auditor.run.whole().orElse(auditor.run))
                         .byClient()
                         .getOrDefault(told.client(), List.of())
                         .stream()

@@ -90,7 +90,7 @@ class StoryCasesTest {
             paused-timeout         |   | paused | timeout of 741 ms
             carried-over-wait       |   | and n5 yet (132 ms each | choose the command; n2
             own-lock-again          |   | arrived after c2 had been given the lock | while c2 held
-            ballot-begun-before     |   | ballot | new ballot 3 times
+            ballot-begun-before     |   | ballot | began 3 ballots
             pre-votes-begin-no-term |   | pre-votes of a majority | made 6 attempts
             read-cost               |   | 60 ms on the network between n1 and n2 | no term had two leaders.
             overlap-holds           |   | Held in this run: linearizability | did not overlap

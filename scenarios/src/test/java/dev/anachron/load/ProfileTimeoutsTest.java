@@ -146,4 +146,21 @@ class ProfileTimeoutsTest {
         assertThat(load(yaml.formatted("1s", ", timeout: 3s")).notices()).isEmpty();
         assertThat(load(yaml.formatted("500ms", "")).notices()).isEmpty();
     }
+
+    @Test
+    void aClientWithItsOwnTimeoutIsWarnedIfADistantNodeDelaysTheStandIns() throws Exception {
+        String yaml = """
+            duration: 1s
+            cluster: { protocol: quorum, nodes: 5, settings: { sloppy: true, replicas: 3 } }
+            network: { regions: { eu: [n1, n2, n3, n4, c], us: [n5] }, between: { eu-us: 80ms } }
+            clients: [{ name: c, workload: register, sees: [n2], timeout: %s }]
+            """;
+        assertThat(load(yaml.formatted("300ms")).notices().toString())
+                .contains(
+                        "the 'timeout' of 300 ms leaves no time for stand-ins",
+                        "'replica-timeout'");
+        assertThat(load(yaml.formatted("400ms")).notices().toString())
+                .contains("may leave no time");
+        assertThat(load(yaml.formatted("1s")).notices()).isEmpty();
+    }
 }

@@ -50,7 +50,7 @@ class TableCasesTest {
         sweep | start-counts           | Measured after the first election                           | The start counts
         sweep | short-pauses           | availability 100 %                                          | leader changes
         run   | leader-changes         | leader changes 1.* 2 of 2 expectations of the scenario met                  | not met
-        run   | elected-again          | leader changes none after a deposed leader.* 2 of 2 expectations of the scenario met                  | not met
+        run   | elected-again          | leader changes 0 \\(n1 crashed and led again\\).* 2 of 2 expectations of the scenario met                  | not met
         sweep | oldest                 | % 1.6 s .* are maxima                                       | of any run
         sweep | oldest-is-a-mean       | strong [^a-z]* ms > \\d+ ms [\\d.]+ % 2.8 s                 | of any run
         sweep | two-groups             | in 100 % .* out \\d+[\\d.]* %                               | merged
@@ -65,6 +65,20 @@ class TableCasesTest {
         run   | half-available         | Done after 192 ms                                       | vailability
         run   | late-retry             | lost writes 1\\.                                            | writes were lost
         run   | latency-by-type        | In all variants: availability 100 %                            | longest outage
+        run   | slow-link              | 53.1 % .* 209 ms \\(late for 4.0 s\\).* for 4.0 s all 18 requests of c were late\\. | measured only
+        run   | late-open              | longest outage 4.0 s, lost                                  | late for
+        run   | late-rare              | late for 3.3 s                                              | or failed
+        run   | late-twice             | late for 1.1 s                                              | or failed
+        run   | late-writes            | late for 880 ms                                             | but no write
+        run   | paused-coordinator     | read x took 8 s.* longest outage 190 ms, .* one request can wait longer | but no write
+        run   | true-read-only         | but no write of journal for 7.97 s.* 8.0 s \\(writes\\)      | late for
+        run   | open-failover          | c got no answer for 2.01 s                                  | can wait longer
+        run   | early-crash            | The crash at 2.000 s came before measuring began.* from: 0s | no outage
+        sweep | early-crash-sweep      | 2s..4s’: A fault came before measuring began.* 7 of 10 runs | no outage
+        run   | window                 | there was no outage in the measuring window                 | came before
+        run   | restarted-primary      | The leader did not change: n1 crashed and led again         | deposed
+        run   | crashed-primary        | The leader crashed, but no other node took over             | deposed
+        run   | stepped-down           | The leader was deposed, but no other node took over         | crashed
         run   | lab-write-quorum       | In all variants: availability 100 %                            | longest outage
         """)
     void theTableSaysWhatHappened(String command, String name, String said, String unsaid) {
@@ -75,6 +89,8 @@ class TableCasesTest {
     @CsvSource(delimiter = '|', textBlock = """
         decades | curve    | ms, log scale                     | seed<
         median  | overview | with unsent requests (estimate)  | oldest read
+        early-crash-sweep | curve    | A fault came before      | 150ms..300ms’
+        early-crash-sweep | overview | A fault came before      | 150ms..300ms’
         oldest  | overview | >seed<                            | intervals
         """)
     void aChartOfASweepShows(String name, String chart, String shown, String omitted) {
@@ -83,6 +99,27 @@ class TableCasesTest {
                 .content()
                 .contains(shown)
                 .doesNotContain(omitted);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        slow-link            | The longest outage took 209 ms, but for 4.0 s all 18 requests of c were late. | (measured only
+        slow-link-cards      | 209 ms longest outage, but clients were served only 53.1 % of the time | (measured only
+        paused-coordinator   | The longest outage took 190 ms, but one request waited 8.0 s.   | (writes)
+        early-crash          | There was no outage (measured only from 11.36 s to 30 s).       | There was no outage.
+        early-crash-cards    | 0 ms longest outage, but a fault struck outside the measured time | had an outage.
+        window               | The longest outage took 100 ms (measured only from 2.2 s to 2.3 s). | took 100 ms.
+        window-after         | There was no outage (measured only from 4 s to 6 s).            | There was no outage.
+        window-covers        | The longest outage took 207 ms.                                 | (measured only
+        write-outage-variants | In ‘base’, writes had an outage of 9.3 s.                      | the longest outage took 3.1 s
+        """)
+    void thePageSaysWhatTheLongestOutageLeavesOut(String name, String said, String unsaid)
+            throws IOException {
+        Ran.of("run", CASES.resolve(name + ".yaml").toString(), "--out", out.toString());
+        String text = Files.readString(out.resolve("report.html"))
+                .replaceAll("(?s)<script.*?</script>|<pre.*?</pre>|<[^>]*>", "")
+                .replace('\u00a0', ' ');
+        assertThat(text).contains(said).doesNotContain(unsaid);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ public final class Dossier {
     private final History history;
     private final Trace trace;
     private final boolean clientsOnly;
+    private final @Nullable Dossier whole;
     private final Map<Question<?>, Object> answers = new LinkedHashMap<>();
     private @Nullable List<Dossier> parts;
 
@@ -62,10 +64,16 @@ public final class Dossier {
 
     /** The input for a run. */
     public Dossier(History history, Trace trace) {
-        this(trace.shards().all().get(0), history, trace, false);
+        this(trace.shards().all().get(0), history, trace, false, null);
     }
 
-    private Dossier(Shard shard, History history, Trace trace, boolean clientsOnly) {
+    private Dossier(
+            Shard shard,
+            History history,
+            Trace trace,
+            boolean clientsOnly,
+            @Nullable Dossier whole) {
+        this.whole = whole;
         this.clientsOnly = clientsOnly;
         this.shard = shard;
         this.history = history;
@@ -79,7 +87,7 @@ public final class Dossier {
 
     /** The input for measures that may use only the values and times that clients saw. */
     public static Dossier ofClients(History history) {
-        return new Dossier(Trace.NONE.shards().all().get(0), history, Trace.NONE, true);
+        return new Dossier(Trace.NONE.shards().all().get(0), history, Trace.NONE, true, null);
     }
 
     /** Whether nothing is known about the inside of the nodes. */
@@ -157,7 +165,7 @@ public final class Dossier {
 
     /** A copy with only the {@link Retained} answers, since the others take much memory. */
     public Dossier retained() {
-        Dossier copy = new Dossier(shard, history, trace, clientsOnly);
+        Dossier copy = new Dossier(shard, history, trace, clientsOnly, whole);
         copy.answers.putAll(answers);
         copy.answers.keySet().removeIf(question -> !(question instanceof Retained));
         return copy;
@@ -197,8 +205,14 @@ public final class Dossier {
                         one,
                         history.with(operations.getOrDefault(one.name(), List.of())),
                         trace.of(one),
-                        clientsOnly))
+                        clientsOnly,
+                        this))
                 .toList();
+    }
+
+    /** The run of which this is one shard; empty if it is a whole run. */
+    public Optional<Dossier> whole() {
+        return Optional.ofNullable(whole);
     }
 
     /** The part to which a verdict's evidence belongs: that of an operation or of a node. */

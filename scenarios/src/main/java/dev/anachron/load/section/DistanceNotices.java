@@ -72,9 +72,10 @@ public final class DistanceNotices {
             Mapping client = Tree.mappingOf(item, item.place());
             ClientSettings one = byName.get(
                     Tree.textOf(client.value("name")) + (client.find("count") == null ? "" : "1"));
-            if (one != null
-                    && client.find("timeout") == null
-                    && problems.notices().size() == before) {
+            if (one == null || problems.notices().size() > before) {
+                continue;
+            }
+            if (client.find("timeout") == null) {
                 long tripNanos = Math.max(
                         cluster.service(cluster.shards().all().get(0)).writesAnywhere()
                                 ? 0
@@ -82,22 +83,26 @@ public final class DistanceNotices {
                         topology.roundTripNanos(link ->
                                 link.from().equals(one.id()) && one.sees().contains(link.to())));
                 notice(client, "timeout", one.timeoutNanos(), tripNanos, problems);
-                noticeLateStandIns(client, one.timeoutNanos(), setup, amongNodes, problems);
             }
+            noticeLateStandIns(client, one.timeoutNanos(), setup, amongNodes, problems);
         }
     }
 
     /** A sloppy quorum helps only a client that is still waiting when the stand-ins answer. */
     private static void noticeLateStandIns(
-            Tree client, long timeoutNanos, Setup setup, long tripNanos, Problems problems) {
+            Mapping client, long timeoutNanos, Setup setup, long tripNanos, Problems problems) {
         Settings settings = setup.cluster().settings();
         if (setup.cluster().protocol() instanceof QuorumProtocol
                 && settings.flag("sloppy")
                 && timeoutNanos <= SimTime.plus(settings.duration(ReplicaTimeout.KEY), tripNanos)) {
             problems.notice(
                     client.place(),
-                    "the default 'timeout' of " + SimTime.length(timeoutNanos)
-                            + " leaves no time for stand-ins, which are asked after "
+                    (client.find("timeout") == null ? "the default" : "the") + " 'timeout' of "
+                            + SimTime.length(timeoutNanos)
+                            + (timeoutNanos > settings.duration(ReplicaTimeout.KEY)
+                                    ? " may leave"
+                                    : " leaves")
+                            + " no time for stand-ins, which are asked after "
                             + SimTime.length(settings.duration(ReplicaTimeout.KEY))
                             + "; set a longer one, or a shorter '" + ReplicaTimeout.KEY + "'");
         }

@@ -3,11 +3,14 @@ package dev.anachron.picture.view.sweep;
 import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.report.UnmeasuredTime;
+import dev.anachron.report.Warning;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Curves;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.TableNumbers;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -109,6 +112,18 @@ public final class SweepCharts {
                 : source(summary);
     }
 
+    /** Names the settings in which a fault came before measuring began, since their numbers flatter; mostly empty. */
+    static String earlyFaults(Summary summary) {
+        Map<String, List<Warning>> byName = new LinkedHashMap<>();
+        summary.tallies()
+                .forEach(tally -> byName.put(
+                        summary.curves().answer().name(tally.cell()),
+                        tally.tableMean(TableNumbers.EARLY_FAULT) > 0
+                                ? List.of(new Warning(UnmeasuredTime.EARLY_FAULT, false))
+                                : List.of()));
+        return String.join(" ", Warning.sentences(byName));
+    }
+
     private static String whole(Curve curve) {
         return SelectedMeasure.wholeOf(curve.quantity().name());
     }
@@ -202,7 +217,11 @@ public final class SweepCharts {
                     .skip((long) part * size)
                     .limit(size)
                     .forEach(line -> some.put(line.getKey(), line.getValue()));
-            String below = parts == 1 ? "" : "Part " + (part + 1) + " of " + parts;
+            String below = Stream.of(
+                            parts == 1 ? "" : "Part " + (part + 1) + " of " + parts,
+                            earlyFaults(summary))
+                    .filter(text -> !text.isEmpty())
+                    .collect(Collectors.joining(". "));
             charts.put(
                     part == 0 ? name : name + "-" + (part + 1),
                     chart.apply(new Figure.Heading(title, below, title + " " + below, ""), some));

@@ -60,7 +60,10 @@ public final class SweepOverview {
         List<List<Figure>> rows = overview.rows();
         return rows.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new FigureGrid(title, overview.omitted(), rows));
+                : Optional.of(new FigureGrid(
+                        title,
+                        (SweepCharts.earlyFaults(summary) + " " + overview.omitted()).strip(),
+                        rows));
     }
 
     /** Whether nothing varies but the seed, which then takes the place of the setting. */

@@ -1,0 +1,60 @@
+package dev.anachron.answer;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A leader lost its role, and no other node took over. A bare "no change" would flatter that.
+ *
+ * @param crashed whether a crash ended its leadership; otherwise it stepped down
+ */
+record UnreplacedLeader(NodeId node, boolean crashed, boolean ledAgain) {
+    /** Of several, one that never led again. */
+    static Optional<UnreplacedLeader> of(Judged judged) {
+        return Findings.number(judged, LeaderChanges.NAME) == 0
+                ? judged.dossier().parts().stream()
+                        .flatMap(UnreplacedLeader::inShard)
+                        .min(Comparator.comparing(UnreplacedLeader::ledAgain))
+                : Optional.empty();
+    }
+
+    private static Stream<UnreplacedLeader> inShard(Dossier shard) {
+        List<RoleSpan> all = shard.timeline().leaderships();
+        return all.stream().filter(led -> led.ended() != null).flatMap(led -> {
+            List<RoleSpan> later = all.subList(all.indexOf(led) + 1, all.size());
+            return later.stream().allMatch(next -> next.node().equals(led.node()))
+                    ? Stream.of(new UnreplacedLeader(
+                            led.node(), led.ended() instanceof ProcessChanged, !later.isEmpty()))
+                    : Stream.empty();
+        });
+    }
+
+    String clause() {
+        return ledAgain
+                ? "the leader did not change: " + fate()
+                : "the leader " + loss() + ", but no other node took over";
+    }
+
+    /** The number of leader changes in a table. */
+    String cell() {
+        return "0 (" + fate() + ")";
+    }
+
+    private String fate() {
+        return node + " " + loss() + (ledAgain ? " and led again" : " and was not replaced");
+    }
+
+    private String loss() {
+        return crashed ? "crashed" : "was deposed";
+    }
+}

@@ -1,0 +1,104 @@
+package dev.anachron.report;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.Outages;
+import dev.anachron.check.requests.ClientDeadline;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Points out faults and outages that the measuring window leaves out. */
+public final class UnmeasuredTime {
+    private static final String CAME_EARLY =
+            " came before measuring began with the first leader. To count that time, set 'measure: { from: 0s }'.";
+
+    /** The warning of a sweep, whose runs differ in their faults. */
+    public static final String EARLY_FAULT = "A fault" + CAME_EARLY;
+
+    private UnmeasuredTime() {}
+
+    /** {@code measured only from 2 s to 10 s}, if a fault struck outside the window or the window cuts an outage. */
+    public static Optional<String> clause(Judged judged) {
+        return LoadNotices.window(judged)
+                .filter(time -> reason(judged).isPresent())
+                .map(time -> "measured only " + time);
+    }
+
+    /** Why the window matters, as a clause. */
+    public static Optional<String> reason(Judged judged) {
+        if (!judged.dossier().load().measuring().hasWindow()) {
+            return Optional.empty();
+        } else if (cutsOutage(judged)) {
+            return Optional.of("an outage was measured only in part");
+        }
+        return faults(judged).findFirst().map(strike -> "a fault struck outside the measured time");
+    }
+
+    /** That clause in brackets, after a space; mostly empty. */
+    public static String suffix(Judged judged) {
+        return suffix(List.of(judged));
+    }
+
+    /** The suffix of a sentence about all these variants, which may have different windows. */
+    public static String suffix(List<Judged> runs) {
+        boolean oneWindow = runs.stream().map(LoadNotices::window).distinct().count() == 1;
+        return runs.stream()
+                .flatMap(one -> clause(one).stream())
+                .findFirst()
+                .map(text ->
+                        " (" + (oneWindow ? text : "measured only for a part of the run") + ")")
+                .orElse("");
+    }
+
+    /** Whether most of a fault came before the first leader, with which measuring began. */
+    public static boolean hasEarlyFault(Judged judged) {
+        return earlyFault(judged).isPresent();
+    }
+
+    /** The user chose no start, so nothing else would show that most of a fault is left out. */
+    static Optional<Warning> warning(Judged judged) {
+        return earlyFault(judged)
+                .map(strike -> new Warning(
+                        "The " + strike.began().description().type().noun() + " at "
+                                + SimTime.moment(strike.fromNanos()) + CAME_EARLY,
+                        EARLY_FAULT,
+                        false));
+    }
+
+    static boolean cutsOutage(Judged judged) {
+        Interval window = window(judged);
+        return Outages.of(judged.dossier()).byClient().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(outage -> outage.within(window).nanos() > 0
+                        && outage.within(window).nanos() < outage.nanos());
+    }
+
+    private static Optional<Span<FaultChanged>> earlyFault(Judged judged) {
+        long fromNanos = window(judged).fromNanos();
+        return faults(judged)
+                .filter(strike -> LoadNotices.skippedElection(judged)
+                        && strike.overlapNanos(0, fromNanos)
+                                >= Math.max(
+                                        ClientDeadline.LEAST_NANOS,
+                                        strike.overlapNanos(
+                                                fromNanos, judged.dossier().endNanos())))
+                .findFirst();
+    }
+
+    /** The strikes outside the window that had an effect. A timeout only chooses the leader. */
+    private static Stream<Span<FaultChanged>> faults(Judged judged) {
+        return judged.dossier().timeline().faults().stream()
+                .filter(strike -> !window(judged).contains(strike.fromNanos())
+                        && strike.began().description().type() != FaultType.TIMEOUT
+                        && judged.run().hadEffect(strike.began()));
+    }
+
+    private static Interval window(Judged judged) {
+        return judged.dossier().load().measuring().window();
+    }
+}

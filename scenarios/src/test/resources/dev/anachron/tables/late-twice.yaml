@@ -1,0 +1,9 @@
+# Right: late for about 1 s, not 3 s.
+duration: 8s
+cluster: { protocol: quorum, nodes: 3, settings: { read-quorum: 2, write-quorum: 2 } }
+network: { latency: 2ms }
+clients:
+  - { name: c, workload: register, rate: 50/s, sees: [n1], timeout: 2s }
+faults:
+  - { at: 2s, for: 1s, delay: { by: 200ms, from: n1, to: [n2, n3] } }
+  - { at: 4s, for: 1s, delay: { by: 200ms, from: n1, to: [n2, n3] } }
