@@ -3,7 +3,6 @@ package dev.anachron.report;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.Outages;
-import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -55,7 +54,7 @@ public final class UnmeasuredTime {
                 .orElse("");
     }
 
-    /** Whether most of a fault came before the first leader, with which measuring began. */
+    /** Whether most of a fault came before the first leader, with which measuring began, and at least half a second of it. */
     public static boolean hasEarlyFault(Judged judged) {
         return earlyFault(judged).isPresent();
     }
@@ -84,7 +83,7 @@ public final class UnmeasuredTime {
                 .filter(strike -> LoadNotices.skippedElection(judged)
                         && strike.overlapNanos(0, fromNanos)
                                 >= Math.max(
-                                        ClientDeadline.LEAST_NANOS,
+                                        Outages.NOTABLE_NANOS,
                                         strike.overlapNanos(
                                                 fromNanos, judged.dossier().endNanos())))
                 .findFirst();
