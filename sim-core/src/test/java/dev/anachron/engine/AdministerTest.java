@@ -70,6 +70,35 @@ class AdministerTest {
         assertThat(configurations(Simulation.run(cluster().build(), 1), "n4")).isEmpty();
     }
 
+    private static Setups shrinking(String change, String... servers) {
+        return Setups.raft(5)
+                .latency(Latency.constant(SimTime.millis(2)))
+                .set("membership-change", change)
+                .seconds(2)
+                .fault(1000, -1, new Membership(List.of(), List.of(servers)));
+    }
+
+    @Test
+    void severalServersAreOneJointChange() {
+        assertThat(configurations(Simulation.run(shrinking("joint", "n4", "n5").build(), 1), "n1"))
+                .hasSize(2)
+                .endsWith("configuration n1 n2 n3");
+    }
+
+    @Test
+    void withoutJointConsensusSeveralServersLeaveOneAtATime() {
+        assertThat(configurations(
+                        Simulation.run(shrinking("one-server", "n4", "n5").build(), 1), "n1"))
+                .containsExactly("configuration n1 n2 n3 n5", "configuration n1 n2 n3");
+    }
+
+    @Test
+    void aJointChangeCannotRemoveAllServers() {
+        Run run = Simulation.run(shrinking("joint", "all").build(), 1);
+        assertThat(configurations(run, "n1")).isEmpty();
+        assertThat(run.faults().get(0).hadEffect()).isFalse();
+    }
+
     @Test
     void withoutALeaderAnInstructionHasNoEffect() {
         Setups setups = cluster().fault(900, 300, new Crash(List.of("all"))).fault(950, -1, TO_N3);

@@ -13,7 +13,7 @@ import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An operator tells the leader to add servers to the cluster, or to remove some. */
+/** An operator tells the leader to add servers to the cluster, or to remove some, as one change. */
 public record Membership(List<String> add, List<String> remove) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "membership",
@@ -38,8 +38,10 @@ public record Membership(List<String> add, List<String> remove) implements Fault
     public Strike inject(World world) {
         List<NodeId> added = Targets.resolve(world, add);
         List<NodeId> removed = Targets.resolve(world, remove);
-        added.forEach(node -> world.administer(new Administer.AddServer(node)));
-        removed.forEach(node -> world.administer(new Administer.RemoveServer(node)));
+        added.forEach(node ->
+                world.administer(new Administer.AddServer(node, world.ofSameShard(node, added))));
+        removed.forEach(node -> world.administer(
+                new Administer.RemoveServer(node, world.ofSameShard(node, removed))));
         List<NodeId> concerned = new ArrayList<>(added);
         concerned.addAll(removed);
         String what =

@@ -36,13 +36,23 @@ final class Membership {
                 ? !server.isMember(add.node())
                 : change instanceof RemoveServer remove
                         && server.isMember(remove.node())
-                        && server.members().size() > 1;
+                        && !whole(change).containsAll(server.members());
+    }
+
+    /** The servers that change in one step with this one: joint consensus takes any number (section 6). */
+    private List<NodeId> whole(Administer change) {
+        return server.settings.joint() ? change.together() : List.of(change.node());
     }
 
     /** Only a leader changes the configuration. Changes that it has not started when it is deposed are lost. */
     void onChange(Administer change, Outbox out) {
-        if (server.role() instanceof Leader leader) {
-            leader.changes.add(change);
+        List<NodeId> nodes = whole(change);
+        boolean complete = change.node().equals(nodes.get(nodes.size() - 1));
+        if (complete && server.role() instanceof Leader leader) {
+            for (NodeId node : nodes) {
+                leader.changes.add(
+                        change instanceof AddServer ? new AddServer(node) : new RemoveServer(node));
+            }
             proceed(out);
         }
     }
