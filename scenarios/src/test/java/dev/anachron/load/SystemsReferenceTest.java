@@ -88,7 +88,14 @@ class SystemsReferenceTest {
         line("");
         line("What the model leaves out:");
         line("");
-        profile.leftOut().forEach(what -> line("- " + what));
+        for (Tree what : Fields.items(profile.tree().value("left-out"))) {
+            if (what instanceof Mapping more) {
+                line("- " + Tree.textOf(more.value("is"))
+                        + (more.find("source") == null ? "" : " (" + source(more) + ")"));
+            } else {
+                line("- " + Tree.textOf(what));
+            }
+        }
     }
 
     private void measured(SystemProfile profile) {

@@ -49,7 +49,17 @@ class SystemDifferencesTest {
         false | clients.app.retry=1s
         false | clients.app.workload={ register: { reads: 0% } }
         false | clients.app.workload={ counter: { reads: 100% } }
+        true  | cluster.system=dynamodb
+        true  | cluster.system=etcd
+        true  | cluster.system=consul
+        true  | cluster.system=cosmos-db
+        true  | cluster.system=cockroachdb
+        true  | cluster.system=zookeeper; clients.app.retry=100ms
+        false | cluster.system=dynamodb; faults=[]
+        # Retryable writes, nonces and replay protection let these three recognise a repeated change.
         false | cluster.system=mongodb
+        false | cluster.system=hbase
+        false | cluster.system=spanner
         """)
     void aRepeatedChange(boolean said, String sets) throws Exception {
         assertThat(says(Case.all(COUNTER, sets(sets)).get(0), "executed only once"))

@@ -34,6 +34,7 @@ departures:
   - { when: { protocol: raft }, unless: { check-quorum: true }, is: "CheckQuorum is off here, and on in CockroachDB: set `check-quorum: true`." }
   - { when: { heartbeat: 200ms }, is: "`heartbeat` is 200 ms here, since it carries closed timestamps. CockroachDB's is 1 s." }
 left-out:
+  - { matters-if: change-is-repeated, is: "A change that a client repeats is executed only once here. CockroachDB would execute it again, so an addition could count twice.", source: "Common errors, result is ambiguous: the statement may have been committed, so a retry is safe only if it is idempotent" }
   - { matters-for: { failures: [wrong-clocks] }, is: "A node with a wrong clock goes on here. In CockroachDB it stops itself if it is off by more than 400 ms." }
   - { matters-for: { commands: [transaction], failures: [crash, loss] }, is: "With `isolation`, a failover does not wait for the old lease here, so it is faster than in CockroachDB." }
   - "The uncertainty interval, within which a read restarts: here the claimed 500 ms only make a bounded read take its copy for older than it is. With isolation, one node gives all transactions their times, so that they also keep the order of real time, which CockroachDB does not promise for different keys."

@@ -28,6 +28,7 @@ levels:
 driver: { is: { routing: nearest }, source: "hashicorp/consul, agent/router/manager.go: an agent stays with one server, and takes the next if that fails. That it begins with the nearest is ours" }
 default: { is: { reads: default }, source: "Consistency modes: the default of the HTTP API; DNS queries use stale" }
 left-out:
+  - { matters-if: change-is-repeated, is: "A change that a client repeats is executed only once here. Consul would execute it again, so its agents do not repeat a write that may have arrived.", source: "hashicorp/consul, agent/consul/rpc.go, canRetry: after a broken connection only reads are retried; a write is retried if no state can have changed" }
   - "A server that does not lead passes a request on; here the client asks the leader itself."
   - "Client agents and their gossip (Serf), sessions, health checks, blocking queries, several data centres."
   - "Local reads wait for a server's flush here. The setting parallel-flush is off, since it would also shorten writes: hashicorp/raft stores entries before it replicates them (raft.go, dispatchLogs)."

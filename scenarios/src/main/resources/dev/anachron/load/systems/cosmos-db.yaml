@@ -36,6 +36,7 @@ driver: { is: { routing: nearest }, source: "Availability of the SDKs in multire
 default: { is: { reads: Session, writes: Session }, source: "Session is what new accounts have" }
 pacelc: { is: PA/EL, source: "Wikipedia, PACELC theorem, in an earlier revision, for DynamoDB and Cosmos DB" }
 left-out:
+  - { matters-if: change-is-repeated, is: "A change that a client repeats is executed only once here. Cosmos DB would execute it again, so an addition could count twice.", source: "Microsoft Learn, Handle connection errors: the SDKs do not retry writes, since they are not idempotent (https://learn.microsoft.com/training/modules/configure-azure-cosmos-db-sql-api-sdk/3-handle-connection-errors)" }
   - { matters-for: { failures: [crash, loss] }, is: "The write region fails over by Raft's election here, unlike in Cosmos DB: it needs a majority of the regions, and one that is cut off goes on taking writes." }
   - { matters-for: { reads: [Strong] }, is: "Strong reads go to the write region here, and writes wait for a majority of the regions. In Cosmos DB they are local, and writes normally wait for all regions." }
   - { matters-for: { commands: [add, insert, remove, append, delete, cas, put-if-absent], writes: [BoundedStaleness, Session, ConsistentPrefix, Eventual] }, is: "Only a plain write is acknowledged by the write region alone here. Other changes wait for a majority of the regions, which they do not in Cosmos DB." }

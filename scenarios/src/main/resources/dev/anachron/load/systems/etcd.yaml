@@ -33,6 +33,7 @@ measured:
     - ["leader cut off: stale serializable reads", "41 % (38 to 49)", "45.5 % (40 to 54)", "11 %"]
     - ["lost writes, and stale linearizable reads", "none", "none", "none"]
 left-out:
+  - { matters-if: change-is-repeated, is: "A change that a client repeats is executed only once here. etcd would execute it again, so its own client does not repeat a write that may have arrived.", source: "etcd-io/etcd, client/v3/retry.go, isSafeRetryMutableRPC: a write is retried only if no connection was established" }
   - "Any member takes a linearizable read or a write there and passes it on; here the client asks the leader itself."
   - "A new member votes here only once it has caught up. There, member add gives the vote at once, so a cluster of one stops until the new member starts."
   - "Watches, leases, transactions, learners, compaction."

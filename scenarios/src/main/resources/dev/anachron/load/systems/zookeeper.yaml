@@ -49,6 +49,7 @@ measured:
     - ["leader cut off: stale reads", "4.8 % (0 to 10.8)", "0 % (0 to 5.5)", "inside the simulated range"]
     - ["leader killed: stale reads and lost writes", "none", "none", "none"]
 left-out:
+  - { matters-if: change-is-repeated, is: "A change that a client repeats is executed only once here. ZooKeeper would execute it again, so a repeated create could make two sequential nodes.", source: "Recipes, Recoverable errors and the GUID: a create can succeed without an answer, so the client must look for its node before it tries again" }
   - "A client that is turned away waits 1 s here; there the time is random. Only servers notice a closed connection at once."
   - "Observers, and the snapshot of a server that is far behind (SNAP). Sessions, ephemeral nodes and watches need the setting session-timeout."
   - "Commits, and the reads of clients with sessions, wait for a server's flush here."
