@@ -6,6 +6,7 @@ import dev.anachron.Sample;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measures;
 import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,6 +75,58 @@ class CartsKeepAdditionsTest {
 
     private static String pick(SplittableRandom random, List<String> values) {
         return values.get(random.nextInt(values.size()));
+    }
+
+    /** The coordinator p is no replica, so the delete does not reach it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        dotted       | tombstone-expiry: 1s
+        vector-clock | tombstone-expiry: 1s
+        dotted       | deletes: forget
+        vector-clock | deletes: forget
+        dotted       | deletes: tombstone
+        """)
+    void aDeletedCartStaysDeleted(String versions, String deletes) throws Exception {
+        assertThat(lastRead("""
+            duration: 8s
+            cluster: { protocol: quorum, nodes: [n1, n2, n3, p], settings: { stores: 3, versions: %s, %s } }
+            clients: [{ name: ann }]
+            script:
+              - { at: 1s, client: ann, insert: { cart: 1 }, asks: p }
+              - { at: 2s, client: ann, delete: cart, asks: n1 }
+              - { at: 5s, client: ann, read: cart, asks: n1, consistency: all }
+              - { at: 6s, client: ann, insert: { cart: 2 }, asks: p }
+              - { at: 6500ms, client: ann, insert: { cart: 3 }, asks: p }
+              - { at: 7s, client: ann, read: cart, consistency: all }
+            """.formatted(versions, deletes))).isEqualTo("{ 2 3 }");
+    }
+
+    /** Only n1 has the first item, and p adds two more when its own copy of it is outdated. */
+    @ParameterizedTest
+    @CsvSource({"dotted", "vector-clock"})
+    void aPartitionThatOutlastsTombstonesLosesNoAddition(String versions) throws Exception {
+        assertThat(lastRead("""
+            duration: 9s
+            cluster:
+              protocol: quorum
+              nodes: [n1, n2, n3, p]
+              settings: { stores: 3, versions: %s, tombstone-expiry: 1s, read-quorum: 1, write-quorum: 1 }
+            clients: [{ name: ann }]
+            faults:
+              - { at: 500ms, for: 1s, partition: [[n1, p], [n2, n3]] }
+              - { at: 2s, for: 5s, partition: [[n1], [n2, n3, p]] }
+            script:
+              - { at: 100ms, client: ann, delete: other, asks: n1 }
+              - { at: 1s, client: ann, insert: { cart: 1 }, asks: p }
+              - { at: 5s, client: ann, insert: { cart: 2 }, asks: p }
+              - { at: 5500ms, client: ann, insert: { cart: 3 }, asks: p }
+              - { at: 8s, client: ann, read: cart, consistency: all }
+            """.formatted(versions))).isEqualTo("{ 1 2 3 }");
+    }
+
+    private static String lastRead(String scenario) throws Exception {
+        List<Operation> all = Case.all(scenario).get(0).run(1).history().operations();
+        return all.get(all.size() - 1).value().text();
     }
 
     @ParameterizedTest(name = "{0}, sloppy: {1}")

@@ -28,7 +28,7 @@ record Sibling(Value value, Version version, @Nullable VersionVector past) imple
 
     /** The versions that a client knows once it has read this one. */
     VersionVector context() {
-        return past == null ? VersionVector.NONE : past.with(version);
+        return past == null ? VersionVector.NONE : past.withRange(version.position(), version);
     }
 
     @Override

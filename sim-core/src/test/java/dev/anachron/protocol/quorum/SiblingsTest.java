@@ -38,13 +38,23 @@ class SiblingsTest {
         return vector;
     }
 
+    /** Each request comes from another client. */
     private String asks(NodeBench store, Command command, VersionVector seen) {
+        return asks(store, "c" + (serial + 1), command, seen);
+    }
+
+    private String asks(NodeBench store, String client, Command command, VersionVector seen) {
         serial++;
         Request request = new Request(
-                        new NodeId("c1"), serial, 1, command, ConsistencyLevel.STRONG, Version.NONE)
+                        new NodeId(client),
+                        serial,
+                        1,
+                        command,
+                        ConsistencyLevel.STRONG,
+                        Version.NONE)
                 .seen(seen);
-        List<String> out = store.hears("c1", request);
-        return out.get(out.size() - 1).replace("→c1 Done #" + serial + " ", "");
+        List<String> out = store.hears(client, request);
+        return out.get(out.size() - 1).replace("→" + client + " Done #" + serial + " ", "");
     }
 
     private String reads(NodeBench store) {
@@ -75,6 +85,23 @@ class SiblingsTest {
         asks(store, new Command.Write("x", 2), VersionVector.NONE);
         asks(store, new Command.Write("x", 3), knowing(1));
         assertThat(reads(store)).startsWith("2 + 3 from");
+    }
+
+    @Test
+    void aWriterLearnsItsOwnDotAndNoOther() {
+        NodeBench store = store("dotted");
+        asks(store, new Command.Write("x", 1), VersionVector.NONE);
+        assertThat(asks(store, new Command.Write("x", 2), VersionVector.NONE))
+                .endsWith("knowing 2@1 except 1@1");
+    }
+
+    @Test
+    void aWriteReplacesItsClientsWriteWhoseAnswerWasLost() {
+        NodeBench store = store("dotted");
+        asks(store, "c1", new Command.Write("x", 1), VersionVector.NONE);
+        asks(store, "c2", new Command.Write("x", 2), VersionVector.NONE);
+        asks(store, "c2", new Command.Write("x", 3), VersionVector.NONE);
+        assertThat(reads(store)).startsWith("1 + 3 from");
     }
 
     /** What was removed here comes back when it is still in a sibling (Dynamo, section 4.4). */
