@@ -9,8 +9,12 @@ import dev.anachron.base.Fingerprint;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.base.VersionVector;
 import dev.anachron.result.JsonLines;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Response;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -144,6 +148,28 @@ class TraceStoresTest {
             assertThat(events.endNanos()).isEqualTo(taken.get(taken.size() - 1).atNanos());
             assertSame(events, taken);
             assertSame(events, taken);
+        }
+    }
+
+    @Test
+    void aContextKeepsItsGaps() throws IOException {
+        VersionVector plain = VersionVector.NONE.with(new Version(1, 3));
+        List<TraceEvent> taken = new ArrayList<>();
+        for (VersionVector context : List.of(plain.withRange(7, new Version(1, 9)), plain)) {
+            Response done = new Response.Done(1, 1, Value.NIL, Version.NONE, Version.NONE, context);
+            taken.add(new TraceEvent.Sent(
+                    0,
+                    taken.size(),
+                    new NodeId("n1"),
+                    new NodeId("c1"),
+                    done,
+                    TraceEvent.NO_INPUT));
+        }
+        try (TraceStores stores = new TraceStores(folder, 0)) {
+            TraceStore spilled = stores.store();
+            taken.forEach(spilled::take);
+            assertThat(spilled.events().inMemory()).isFalse();
+            assertSame(spilled.events(), taken);
         }
     }
 
