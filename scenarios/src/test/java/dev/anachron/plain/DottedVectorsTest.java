@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
 import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,12 +117,72 @@ class DottedVectorsTest {
                 .isBetween(1, 40);
     }
 
+    /** Under loss, clients miss the dots of their own writes, and ask another coordinator next. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        open   | 1s    | routing: roaming | loss: { share: 10% }
+        open   | 1s    | sees: [n1]       | partition: [[n1], [n2, n3]]
+        closed | 100ms | routing: roaming | loss: { share: 10% }
+        closed | 100ms | routing: roaming | partition: [[n1], [n2, n3]]
+        """)
+    void writersWithoutAnswersNeverHaveMoreThanOneSiblingEach(
+            String arrivals, String timeout, String routing, String fault) throws Exception {
+        Run run = Case.all("""
+            duration: 5s
+            cluster: { protocol: quorum, nodes: 3, settings: { versions: dotted } }
+            clients:
+              - { name: w, count: 3, workload: { register: { reads: 0%%, keys: 1 } }, rate: 40/s, arrivals: %s, timeout: %s, %s }
+              - { name: cy, workload: { register: { reads: 100%%, keys: 1 } }, rate: 20/s, timeout: 100ms }
+            faults: [{ at: 1s, for: 3s, %s }]
+            """.formatted(arrivals, timeout, routing, fault))
+                .get(0)
+                .run(1);
+        assertThat(run.history().reads().mapToInt(read -> values(read).size()).max())
+                .hasValue(3);
+    }
+
+    /** Ann's one value is replaced as soon as any connection of Ben has read it. */
+    @Test
+    void connectionsShareWhatTheyHaveRead() throws Exception {
+        Run run = Case.all("""
+            duration: 3s
+            cluster: { protocol: quorum, nodes: 3, settings: { versions: dotted } }
+            network: { latency: { uniform: 20ms..60ms } }
+            clients:
+              - { name: ann }
+              - { name: ben, workload: { register: { reads: 10%, keys: 1 } }, rate: 100/s, arrivals: open, from: 500ms }
+            script: [{ at: 100ms, client: ann, write: { x: -1 } }]
+            """).get(0).run(1);
+        Operation first = run.history()
+                .reads()
+                .filter(read -> values(read).contains(Value.of(-1)))
+                .min(Comparator.comparingLong(Operation::returnedNanos))
+                .orElseThrow();
+        assertThat(run.trace()
+                        .of(TraceEvent.Delivered.class)
+                        .filter(got -> got.atNanos() > first.returnedNanos() + 60 * SimTime.MILLI)
+                        .flatMap(got -> got.message() instanceof Request request
+                                        && !request.command().readsOnly()
+                                ? Stream.of(request)
+                                : Stream.empty()))
+                .isNotEmpty()
+                .allMatch(request -> request.context()
+                        .covers(run.history().operations().get(0).version()));
+    }
+
+    /** Open clients stop one after the other, so that their last writes meet those of the others. */
+    private static String openClient(int number, SplittableRandom random) {
+        return ("{ name: c%d, workload: { register: { reads: %d%%, keys: 3 } }, rate: 20/s, arrivals: open,"
+                        + " routing: roaming, timeout: 500ms, until: %dms }")
+                .formatted(number, number > 2 ? 30 : 0, 1000 + random.nextInt(4000));
+    }
+
     /** Each object has three replicas among five nodes. Two of the four clients never read. */
-    private static String scenario(long seed) {
+    private static String scenario(long seed, boolean open) {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> script = new ArrayList<>();
         List<String> coordinators = NODES.subList(0, 1 + random.nextInt(NODES.size()));
-        for (int step = 1; step <= 36; step++) {
+        for (int step = 1; !open && step <= 36; step++) {
             int client = 1 + random.nextInt(4);
             String key = pick(random, KEYS);
             String command = client > 2 && random.nextBoolean()
@@ -145,6 +212,14 @@ class DottedVectorsTest {
             faults.add(
                     "{ at: %dms, for: %dms, %s }".formatted(at, 50 + random.nextInt(600), fault));
         }
+        List<String> clients = new ArrayList<>(List.of("{ name: last }"));
+        for (int number = 1; number <= 4; number++) {
+            clients.add(
+                    number - 1,
+                    open
+                            ? openClient(number, random)
+                            : "{ name: c%d, timeout: 140ms }".formatted(number));
+        }
         return """
             duration: 10s
             cluster:
@@ -153,19 +228,20 @@ class DottedVectorsTest {
               settings: { versions: dotted, replicas: 3, read-quorum: %d, write-quorum: %d, order: %s,
                 read-repair: %s, sloppy: %s, hints: %s, anti-entropy: %s }
             network: { latency: { uniform: 1ms..15ms } }
-            clients: [{ name: c1, $t }, { name: c2, $t }, { name: c3, $t }, { name: c4, $t }, { name: last }]
+            clients: %s
             script: %s
             faults: %s
-            """.replace("$t", "timeout: 140ms").formatted(
-                1 + random.nextInt(2),
-                1 + random.nextInt(2),
-                pick(random, List.of("clock", "own-count", "read-first")),
-                pick(random, List.of("none", "async", "blocking")),
-                random.nextBoolean(),
-                random.nextBoolean(),
-                pick(random, List.of("0ms", "500ms")),
-                script,
-                faults);
+            """.formatted(
+                        1 + random.nextInt(2),
+                        1 + random.nextInt(2),
+                        pick(random, List.of("clock", "own-count", "read-first")),
+                        pick(random, List.of("none", "async", "blocking")),
+                        random.nextBoolean(),
+                        random.nextBoolean(),
+                        pick(random, List.of("0ms", "500ms")),
+                        clients,
+                        script,
+                        faults);
     }
 
     private static String pick(SplittableRandom random, List<String> values) {
@@ -182,14 +258,47 @@ class DottedVectorsTest {
                 .anyMatch(knew -> ofKey.stream()
                         .anyMatch(later -> later.command() instanceof Command.Write
                                 && later.client().owner().equals(knew.client().owner())
-                                && later.invokedNanos() > knew.invokedNanos()));
+                                && later.invokedNanos()
+                                        > (knew.equals(write)
+                                                ? knew.invokedNanos()
+                                                : knew.returnedNanos() - 1)));
     }
 
-    @Test
-    void noAcknowledgedWriteVanishesUnlessAClientThatKnewItWroteAgain() throws Exception {
+    /**
+     * A known false alarm: losses are judged by ordering overlapping writes by their numbers, although the client of the
+     * smaller one had read the other.
+     */
+    private static boolean wasReplacedBySmallerVersionInFlight(Operation write, Run run) {
+        return write.command() instanceof Command.Write written
+                && run.history()
+                        .reads()
+                        .filter(read -> values(read).contains(written.value()))
+                        .anyMatch(read -> run.history().operations().stream()
+                                .anyMatch(later -> later.command() instanceof Command.Write
+                                        && later.command().key().equals(written.key())
+                                        && later.client()
+                                                .owner()
+                                                .equals(read.client().owner())
+                                        && later.invokedNanos() >= read.returnedNanos()
+                                        && !write.precedes(later)
+                                        && later.version().compareTo(write.version()) < 0));
+    }
+
+    @ParameterizedTest(name = "open: {0}")
+    @ValueSource(booleans = {false, true})
+    void noAcknowledgedWriteVanishesUnlessAClientThatKnewItWroteAgain(boolean open)
+            throws Exception {
         for (long seed :
                 Sample.unlessExhaustive(LongStream.rangeClosed(1, 600).boxed().toList(), 4)) {
-            Run run = Case.all(scenario(seed)).get(0).run(seed);
+            Run run = Case.all(scenario(seed, open)).get(0).run(seed);
+            Dossier dossier = new Dossier(run.history(), run.trace());
+            List<Operation> lost = Losses.writes(dossier);
+            assertThat(lost)
+                    .as("seed %d", seed)
+                    .allMatch(write -> wasReplacedBySmallerVersionInFlight(write, run));
+            assertThat(new Durability().judge(dossier).status())
+                    .as("seed %d", seed)
+                    .isEqualTo(lost.isEmpty() ? Verdict.Status.VALID : Verdict.Status.INVALID);
             for (String key : KEYS) {
                 List<Operation> ofKey = run.history().operations().stream()
                         .filter(one -> one.command().key().equals(key))

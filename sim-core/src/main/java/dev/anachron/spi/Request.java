@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * dissertation, section 6.3).
  *
  * @param client the client to answer
- * @param serial the client's count of operations, from 1
+ * @param serial the client's count of operations, from 1; with dotted versions, the connections of an open client count together
  * @param attempt counts how often the client has sent this request, from 1; an answer repeats it
  * @param command the operation
  * @param level the consistency that the client demands

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param homes which node serves a command, where nodes have different tasks
  * @param leaders who leads in an epoch, where that is fixed beforehand
  * @param replicaReads the levels of reads that need no leader; by default eventual, session, bounded and quorum
+ * @param dottedVersions whether contexts name single writes, so that the connections of an open client can share theirs
  */
 public record Service(
         Writers writers,
@@ -28,7 +29,8 @@ public record Service(
         int answers,
         Homes homes,
         Leaders leaders,
-        List<ConsistencyLevel> replicaReads) {
+        List<ConsistencyLevel> replicaReads,
+        boolean dottedVersions) {
     /** The nodes that take writes. */
     public enum Writers {
         /** The leader; a client looks for it. */
@@ -87,6 +89,30 @@ public record Service(
                         ConsistencyLevel.QUORUM));
     }
 
+    /** Without dotted version vectors. */
+    public Service(
+            Writers writers,
+            List<ConsistencyLevel> reads,
+            List<ConsistencyLevel> writes,
+            boolean heedsTokens,
+            boolean keepsLocks,
+            int answers,
+            Homes homes,
+            Leaders leaders,
+            List<ConsistencyLevel> replicaReads) {
+        this(
+                writers,
+                reads,
+                writes,
+                heedsTokens,
+                keepsLocks,
+                answers,
+                homes,
+                leaders,
+                replicaReads,
+                false);
+    }
+
     public Service {
         replicaReads = List.copyOf(replicaReads);
         reads = List.copyOf(reads);
@@ -110,7 +136,8 @@ public record Service(
                 answers,
                 homes,
                 leaders,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
     }
 
     /** With these levels for reads. */
@@ -124,7 +151,8 @@ public record Service(
                 answers,
                 homes,
                 leaders,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
     }
 
     /** With replicas that answer reads at these levels, so that clients ask the nearest one. */
@@ -138,7 +166,8 @@ public record Service(
                 answers,
                 homes,
                 leaders,
-                List.of(levels));
+                List.of(levels),
+                dottedVersions);
     }
 
     /** With these levels for writes. */
@@ -152,13 +181,23 @@ public record Service(
                 answers,
                 homes,
                 leaders,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
     }
 
     /** With nodes that heed the version which a read demands. */
     public Service heedingTokens() {
         return new Service(
-                writers, reads, writes, true, keepsLocks, answers, homes, leaders, replicaReads);
+                writers,
+                reads,
+                writes,
+                true,
+                keepsLocks,
+                answers,
+                homes,
+                leaders,
+                replicaReads,
+                dottedVersions);
     }
 
     /** With locks, and a node for each command. */
@@ -172,7 +211,8 @@ public record Service(
                 answers,
                 byCommand,
                 leaders,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
     }
 
     /** With a node for each command. */
@@ -186,7 +226,8 @@ public record Service(
                 answers,
                 byCommand,
                 leaders,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
     }
 
     /** For clients that believe an answer when this many nodes give it. */
@@ -200,7 +241,8 @@ public record Service(
                 equalAnswers,
                 homes,
                 leaders,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
     }
 
     /** With leaders that are fixed beforehand. */
@@ -214,7 +256,23 @@ public record Service(
                 answers,
                 homes,
                 byEpoch,
-                replicaReads);
+                replicaReads,
+                dottedVersions);
+    }
+
+    /** With dotted version vectors. */
+    public Service withDottedVersions() {
+        return new Service(
+                writers,
+                reads,
+                writes,
+                heedsTokens,
+                keepsLocks,
+                answers,
+                homes,
+                leaders,
+                replicaReads,
+                true);
     }
 
     /** Whether there is no leader. */

@@ -22,7 +22,7 @@ record Cell(List<Sibling> siblings) implements Described {
     static final Cell EMPTY = new Cell(List.of());
 
     static Cell of(Value value, Version version, @Nullable VersionVector past) {
-        return new Cell(List.of(new Sibling(value, version, past)));
+        return new Cell(List.of(new Sibling(value, version, past, null)));
     }
 
     /**
@@ -174,7 +174,8 @@ record Cell(List<Sibling> siblings) implements Described {
         }
         List<Sibling> lie = new ArrayList<>(siblings);
         Sibling last = lie.remove(lie.size() - 1);
-        lie.add(new Sibling(last.value().forged(random), last.version(), last.past()));
+        lie.add(new Sibling(
+                last.value().forged(random), last.version(), last.past(), last.origin()));
         return new Cell(List.copyOf(lie));
     }
 

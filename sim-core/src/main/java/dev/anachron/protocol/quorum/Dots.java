@@ -53,13 +53,13 @@ final class Dots {
 
     /** A client that got no answer lacks the dot of its own write, which would stay as a sibling. */
     private VersionVector withOwnWrite(Request request, VersionVector past, Version dot) {
-        BlindWrite last = lastOfClient.get(request.client());
+        BlindWrite last = lastOfClient.get(request.client().owner());
         if (last != null && last.serial() > request.serial()) {
             return past; // the client's next write has overtaken this one
         }
         VersionVector all = last == null ? past : past.merge(last.context());
         lastOfClient.put(
-                request.client(),
+                request.client().owner(),
                 new BlindWrite(request.serial(), all.withRange(dot.position(), dot)));
         return all;
     }

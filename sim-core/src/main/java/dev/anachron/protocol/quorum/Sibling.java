@@ -2,9 +2,11 @@ package dev.anachron.protocol.quorum;
 
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionVector;
+import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +16,35 @@ import org.jspecify.annotations.Nullable;
  * @param value its value; nil for an object that was deleted: a tombstone
  * @param version the number that the write's coordinator gave it, a time or a count, and this coordinator
  * @param past the versions that it replaces; null if it replaces every one with a smaller number (the last write wins)
+ * @param origin null unless it is a blind write with a dot
  */
-record Sibling(Value value, Version version, @Nullable VersionVector past) implements Described {
+record Sibling(
+        Value value,
+        Version version,
+        @Nullable VersionVector past,
+        @Nullable Origin origin) implements Described {
+    /**
+     * A write's place among those of its client. A client that got no answer lacks the dot of its write, and its next
+     * write may have another coordinator, so only this tells a replica which of the two to keep.
+     */
+    record Origin(NodeId client, long serial) {
+        static Origin of(Request request) {
+            return new Origin(request.client().owner(), request.serial());
+        }
+
+        boolean follows(@Nullable Origin other) {
+            return other != null && client.equals(other.client) && serial > other.serial;
+        }
+    }
+
     boolean replaces(Sibling other) {
+        // Overlapping writes are ordered by their versions when losses are judged, so both orders
+        // must agree.
+        if (origin != null
+                && origin.follows(other.origin)
+                && version.compareTo(other.version) > 0) {
+            return true;
+        }
         return past == null
                 ? version.compareTo(other.version) > 0
                 : past.covers(other.version) && !version.equals(other.version);
