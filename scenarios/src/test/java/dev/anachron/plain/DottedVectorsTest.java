@@ -264,26 +264,6 @@ class DottedVectorsTest {
                                                 : knew.returnedNanos() - 1)));
     }
 
-    /**
-     * A known false alarm: losses are judged by ordering overlapping writes by their numbers, although the client of the
-     * smaller one had read the other.
-     */
-    private static boolean wasReplacedBySmallerVersionInFlight(Operation write, Run run) {
-        return write.command() instanceof Command.Write written
-                && run.history()
-                        .reads()
-                        .filter(read -> values(read).contains(written.value()))
-                        .anyMatch(read -> run.history().operations().stream()
-                                .anyMatch(later -> later.command() instanceof Command.Write
-                                        && later.command().key().equals(written.key())
-                                        && later.client()
-                                                .owner()
-                                                .equals(read.client().owner())
-                                        && later.invokedNanos() >= read.returnedNanos()
-                                        && !write.precedes(later)
-                                        && later.version().compareTo(write.version()) < 0));
-    }
-
     @ParameterizedTest(name = "open: {0}")
     @ValueSource(booleans = {false, true})
     void noAcknowledgedWriteVanishesUnlessAClientThatKnewItWroteAgain(boolean open)
@@ -292,13 +272,10 @@ class DottedVectorsTest {
                 Sample.unlessExhaustive(LongStream.rangeClosed(1, 600).boxed().toList(), 4)) {
             Run run = Case.all(scenario(seed, open)).get(0).run(seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
-            List<Operation> lost = Losses.writes(dossier);
-            assertThat(lost)
-                    .as("seed %d", seed)
-                    .allMatch(write -> wasReplacedBySmallerVersionInFlight(write, run));
+            assertThat(Losses.writes(dossier)).as("seed %d", seed).isEmpty();
             assertThat(new Durability().judge(dossier).status())
                     .as("seed %d", seed)
-                    .isEqualTo(lost.isEmpty() ? Verdict.Status.VALID : Verdict.Status.INVALID);
+                    .isEqualTo(Verdict.Status.VALID);
             for (String key : KEYS) {
                 List<Operation> ofKey = run.history().operations().stream()
                         .filter(one -> one.command().key().equals(key))
