@@ -122,7 +122,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         Optional<Harm> harm = ResultSentences.otherHarm(judged, shown);
         String but = Stream.of(
                         harm.map(one -> result(judged, one.subject()).brief()).orElse(""),
-                        ResultSentences.reservation(judged, shown, true).orElse(result.but))
+                        ResultSentences.reservationOfCard(judged, shown).orElse(result.but))
                 .filter(one -> !one.isEmpty())
                 .collect(Collectors.joining(" and "));
         String style = shown.wrong()

@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 
 /** Points out waits that are far longer than the longest outage, which any answer ends. */
 public final class LateAnswers {
+    /** The warning of a sweep, whose runs differ in their numbers. */
+    public static final String WARNING =
+            "Even a late answer ends an outage: requests were late for longer than the longest outage.";
+
     private static final int NOTES_AT_MOST = 3;
 
     private LateAnswers() {}
@@ -23,6 +27,11 @@ public final class LateAnswers {
                 .or(() -> longerWaitMillis(judged)
                         .map(millis ->
                                 "one request waited " + MeasureSentences.number(millis, "ms")));
+    }
+
+    /** Whether a client's requests were late for clearly longer than the longest outage. */
+    public static boolean outlastOutage(Judged judged) {
+        return stretch(judged).isPresent();
     }
 
     /** {@code (late for 4.0 s)} after a space. A table has room for it only from twice the longest outage on. */
@@ -45,12 +54,24 @@ public final class LateAnswers {
         return Stream.concat(
                         stretches.stream().limit(NOTES_AT_MOST),
                         runs.stream()
-                                .filter(one -> longerWaitMillis(one).isPresent())
+                                .filter(LateAnswers::waitedLongerThanShown)
                                 .limit(1)
                                 .map(
                                         one ->
                                                 "The answer to a later request ends an outage, so one request can wait longer."))
                 .toList();
+    }
+
+    /** The table may show an outage of writes, which is as long as the wait. */
+    private static boolean waitedLongerThanShown(Judged judged) {
+        return longerWaitMillis(judged)
+                .filter(millis -> LongestOutage.ofWrites(judged).stream()
+                        .allMatch(writes -> isFarLonger(millis, writes)))
+                .isPresent();
+    }
+
+    private static boolean isFarLonger(double millis, LongestOutage outage) {
+        return millis >= SimTime.toMillis(Outages.farLongerNanos(outage.time().nanos()));
     }
 
     /** Late answers cut one slow period into many short outages. */
@@ -68,9 +89,7 @@ public final class LateAnswers {
         return LongestOutage.of(judged)
                 .filter(outage -> open && !UnmeasuredTime.cutsOutage(judged))
                 .flatMap(outage -> Optional.of(new LongestWait().measure(judged.dossier()))
-                        .filter(millis -> millis
-                                >= SimTime.toMillis(
-                                        Outages.farLongerNanos(outage.time().nanos()))));
+                        .filter(millis -> isFarLonger(millis, outage)));
     }
 
     private static String clause(LateStretch late) {

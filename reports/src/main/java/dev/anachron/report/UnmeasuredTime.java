@@ -4,6 +4,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
@@ -35,7 +36,28 @@ public final class UnmeasuredTime {
         } else if (cutsOutage(judged)) {
             return Optional.of("an outage was measured only in part");
         }
-        return faults(judged).findFirst().map(strike -> "a fault struck outside the measured time");
+        return faults(judged)
+                .filter(strike -> hasEarlyFault(judged) || !isMeasured(strike, judged))
+                .findFirst()
+                .map(strike -> "a fault struck outside the measured time");
+    }
+
+    /** Why the window matters for the number of leader changes, which needs no clients. */
+    public static Optional<String> reasonForLeaders(Judged judged) {
+        boolean electedOutside = judged.dossier().timeline().faults().stream()
+                .limit(1)
+                .anyMatch(first -> hidesElection(first, judged));
+        return electedOutside && judged.dossier().load().measuring().hasWindow()
+                ? Optional.of("a leader was elected outside the measured time")
+                : reason(judged);
+    }
+
+    /** The suffix of a sentence about leader changes; mostly empty. */
+    public static String suffixForLeaders(Judged judged) {
+        return LoadNotices.window(judged)
+                .filter(time -> reasonForLeaders(judged).isPresent())
+                .map(time -> " (measured only " + time + ")")
+                .orElse("");
     }
 
     /** That clause in brackets, after a space; mostly empty. */
@@ -69,7 +91,8 @@ public final class UnmeasuredTime {
                         false));
     }
 
-    static boolean cutsOutage(Judged judged) {
+    /** Whether an outage lies partly within the window. */
+    public static boolean cutsOutage(Judged judged) {
         Interval window = window(judged);
         return Outages.of(judged.dossier()).byClient().values().stream()
                 .flatMap(List::stream)
@@ -87,6 +110,41 @@ public final class UnmeasuredTime {
                                         strike.overlapNanos(
                                                 fromNanos, judged.dossier().endNanos())))
                 .findFirst();
+    }
+
+    /** A fault that lasts through the whole window is measured, unless it did harm outside. */
+    private static boolean isMeasured(Span<FaultChanged> strike, Judged judged) {
+        Interval window = window(judged);
+        return strike.fromNanos() <= window.fromNanos()
+                && strike.toNanos()
+                        >= Math.min(window.toNanos(), judged.dossier().endNanos())
+                && !hidesOutage(strike, judged)
+                && !hidesElection(strike, judged);
+    }
+
+    /** A short wait for the first leader is no harm of a fault: every run has it. */
+    private static boolean hidesOutage(Span<FaultChanged> strike, Judged judged) {
+        long ledNanos = judged.dossier().parts().stream()
+                .flatMap(part -> part.timeline().leaderships().stream().limit(1))
+                .mapToLong(RoleSpan::fromNanos)
+                .max()
+                .orElse(0);
+        return Outages.of(judged.dossier()).byClient().values().stream()
+                .flatMap(List::stream)
+                .filter(outage -> outage.within(window(judged)).nanos() < outage.nanos())
+                .anyMatch(outage -> {
+                    boolean ofStart = Math.max(strike.fromNanos(), outage.fromNanos()) < ledNanos;
+                    long nanos = strike.overlapNanos(outage.fromNanos(), outage.toNanos());
+                    return ofStart ? nanos >= Outages.NOTABLE_NANOS : nanos > 0;
+                });
+    }
+
+    /** Whether a leader other than the first was elected after the strike, but outside the window. */
+    private static boolean hidesElection(Span<FaultChanged> strike, Judged judged) {
+        return judged.dossier().parts().stream()
+                .flatMap(part -> part.timeline().leaderships().stream().skip(1))
+                .anyMatch(led -> led.fromNanos() >= strike.fromNanos()
+                        && !window(judged).contains(led.fromNanos()));
     }
 
     /** The strikes outside the window that had an effect. A timeout only chooses the leader. */

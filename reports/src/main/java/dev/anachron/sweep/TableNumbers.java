@@ -12,6 +12,7 @@ import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
+import dev.anachron.report.LateAnswers;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.UnmeasuredTime;
@@ -68,6 +69,9 @@ public record TableNumbers(
 
     /** The longest outage of writes, if answered reads hide it. Otherwise the longest outage takes its place. */
     public static final String WRITE_OUTAGE = "unavailable-for.writes";
+
+    /** 1 if requests were late for clearly longer than the longest outage; otherwise it is left out. */
+    public static final String LATE_ANSWERS = "clients.late-answers";
 
     // These times are in milliseconds.
     public static final String FROM = "window.from";
@@ -127,6 +131,9 @@ public record TableNumbers(
                 atLeast.add(WRITE_OUTAGE);
             }
         });
+        if (LateAnswers.outlastOutage(judged)) {
+            numbers.put(LATE_ANSWERS, 1.0);
+        }
         for (String group : clients) {
             GroupNumbers own = GroupNumbers.of(judged, group);
             numbers.put(selected("stale-share", group), own.staleShare().value());

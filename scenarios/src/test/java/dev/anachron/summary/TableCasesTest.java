@@ -76,6 +76,11 @@ class TableCasesTest {
         run   | early-crash            | The crash at 2.000 s came before measuring began.* from: 0s | no outage
         sweep | early-crash-sweep      | 2s..4s’: A fault came before measuring began.* 7 of 10 runs | no outage
         run   | window                 | there was no outage in the measuring window                 | came before
+        sweep | slow-link-sweep        | 200ms.*: Even a late answer ends an outage                  | came before
+        run   | paused-primary         | longest outage 3.0 s \\(writes\\)                             | can wait longer
+        run   | replaced-before        | The leader did not change \\(measured only from 3 s to 5 s\\)\\. | But a
+        run   | replaced-after         | The leader did not change \\(measured only from              | But a
+        run   | outage-before          | 100 % of the time \\(measured only from 3 s to 5 s\\)         | a fault struck
         run   | restarted-primary      | The leader did not change: n1 crashed and led again         | deposed
         run   | crashed-primary        | The leader crashed, but no other node took over             | deposed
         run   | stepped-down           | The leader was deposed, but no other node took over         | crashed
@@ -91,6 +96,8 @@ class TableCasesTest {
         median  | overview | with unsent requests (estimate)  | oldest read
         early-crash-sweep | curve    | A fault came before      | 150ms..300ms’
         early-crash-sweep | overview | A fault came before      | 150ms..300ms’
+        slow-link-sweep | curve    | Even a late answer       | came before
+        slow-link-sweep | overview | Even a late answer       | came before
         oldest  | overview | >seed<                            | intervals
         """)
     void aChartOfASweepShows(String name, String chart, String shown, String omitted) {
@@ -111,6 +118,10 @@ class TableCasesTest {
         window               | The longest outage took 100 ms (measured only from 2.2 s to 2.3 s). | took 100 ms.
         window-after         | There was no outage (measured only from 4 s to 6 s).            | There was no outage.
         window-covers        | The longest outage took 207 ms.                                 | (measured only
+        outage-before        | The leader did not change (measured only from 3 s to 5 s).      | The leader did not change.
+        down-throughout      | 100 % of the time.                                              | (measured only
+        down-since-warm-up   | 100 % of the time.                                              | (measured only
+        lossy-throughout     | The longest outage was                                          | (measured only
         write-outage-variants | In ‘base’, writes had an outage of 9.3 s.                      | the longest outage took 3.1 s
         """)
     void thePageSaysWhatTheLongestOutageLeavesOut(String name, String said, String unsaid)

@@ -3,6 +3,8 @@ package dev.anachron.picture.view.sweep;
 import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.report.LateAnswers;
+import dev.anachron.report.Subjects;
 import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.report.Warning;
 import dev.anachron.sweep.Curve;
@@ -12,6 +14,7 @@ import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.TableNumbers;
 
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,15 +115,19 @@ public final class SweepCharts {
                 : source(summary);
     }
 
-    /** Names the settings in which a fault came before measuring began, since their numbers flatter; mostly empty. */
-    static String earlyFaults(Summary summary) {
+    /** Names the settings whose numbers flatter, by an early fault or by late answers; mostly empty. */
+    static String warnings(Summary summary, boolean showsOutages) {
         Map<String, List<Warning>> byName = new LinkedHashMap<>();
-        summary.tallies()
-                .forEach(tally -> byName.put(
-                        summary.curves().answer().name(tally.cell()),
-                        tally.tableMean(TableNumbers.EARLY_FAULT) > 0
-                                ? List.of(new Warning(UnmeasuredTime.EARLY_FAULT, false))
-                                : List.of()));
+        summary.tallies().forEach(tally -> {
+            List<Warning> own = new ArrayList<>();
+            if (tally.tableMean(TableNumbers.EARLY_FAULT) > 0) {
+                own.add(new Warning(UnmeasuredTime.EARLY_FAULT, false));
+            }
+            if (showsOutages && tally.tableMean(TableNumbers.LATE_ANSWERS) > 0) {
+                own.add(new Warning(LateAnswers.WARNING, false));
+            }
+            byName.put(summary.curves().answer().name(tally.cell()), own);
+        });
         return String.join(" ", Warning.sentences(byName));
     }
 
@@ -211,6 +218,10 @@ public final class SweepCharts {
         int most = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
         int parts = (lines.size() + most - 1) / most;
         int size = (lines.size() + parts - 1) / parts;
+        boolean ofOutages = lines.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(one ->
+                        SelectedMeasure.wholeOf(one.quantity().name()).equals(Subjects.OUTAGE));
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
             Map<String, List<Estimate>> some = new LinkedHashMap<>();
             lines.entrySet().stream()
@@ -219,7 +230,7 @@ public final class SweepCharts {
                     .forEach(line -> some.put(line.getKey(), line.getValue()));
             String below = Stream.of(
                             parts == 1 ? "" : "Part " + (part + 1) + " of " + parts,
-                            earlyFaults(summary))
+                            warnings(summary, ofOutages))
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining(". "));
             charts.put(

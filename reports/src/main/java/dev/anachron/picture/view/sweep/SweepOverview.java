@@ -62,7 +62,9 @@ public final class SweepOverview {
                 ? Optional.empty()
                 : Optional.of(new FigureGrid(
                         title,
-                        (SweepCharts.earlyFaults(summary) + " " + overview.omitted()).strip(),
+                        (SweepCharts.warnings(summary, summary.showsOutages()) + " "
+                                        + overview.omitted())
+                                .strip(),
                         rows));
     }
 

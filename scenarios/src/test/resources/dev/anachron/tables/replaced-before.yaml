@@ -1,0 +1,7 @@
+duration: 5s
+question: Does the leader change?
+about: leader-changes
+cluster: { protocol: raft, nodes: 3 }
+clients: [{ name: c, workload: register, rate: 10/s }]
+measure: { from: 3s }
+faults: [{ at: 1s, crash: leader }]
