@@ -46,8 +46,7 @@ record AttemptTable(Report report) {
             if (attempts.stream().anyMatch(ElectionAttempt::won)
                     && !notes.contains(ElectionAttempt.EMPTY_ENTRY)) {
                 notes.add(ElectionAttempt.EMPTY_ENTRY);
-                notes.add(
-                        "An election counts only if it has a winner, and the first is no leader change.");
+                notes.add(ElectionAttempt.COUNTING);
             }
         }
         return Table.ofWords(rows, "variant", "at", "election");

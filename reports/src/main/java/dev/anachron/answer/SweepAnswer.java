@@ -4,6 +4,7 @@ import dev.anachron.base.Enumerations;
 import dev.anachron.check.Measure;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.ElectionAttempt;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.report.Warning;
 import dev.anachron.sweep.Quantity;
@@ -51,7 +52,9 @@ public record SweepAnswer(Summary summary) {
         summary.tallies().stream()
                 .filter(Tally::hasOnlyElections)
                 .forEach(tally -> byResult.computeIfAbsent(
-                                winner(tally), unused -> new ArrayList<>())
+                                (tally.omitsEarlyElections() ? "from the first fault on, " : "")
+                                        + winner(tally),
+                                unused -> new ArrayList<>())
                         .add("‘" + name(tally) + "’"));
         List<String> sentences = new ArrayList<>();
         byResult.forEach((result, names) -> sentences.add("In "
@@ -61,7 +64,16 @@ public record SweepAnswer(Summary summary) {
                                 ? names.size() + " settings"
                                 : Enumerations.all(names))
                 + ", " + result + "."));
-        return Optional.of(String.join(" ", sentences)).filter(text -> !text.isEmpty());
+        if (sentences.isEmpty()) {
+            return Optional.empty();
+        }
+        if (summary.tallies().stream().anyMatch(Tally::omitsEarlyElections)) {
+            sentences.add(
+                    "A leader from before the first fault is not listed as a winner, even if it still leads,"
+                            + " but the number of elections includes its own.");
+        }
+        sentences.add(ElectionAttempt.COUNTING);
+        return Optional.of(String.join(" ", sentences));
     }
 
     private static String winner(Tally tally) {

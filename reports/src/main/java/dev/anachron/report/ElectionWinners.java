@@ -38,11 +38,10 @@ public final class ElectionWinners {
         int first = 0;
         for (int i = 0; i < terms.size(); i++) {
             long term = terms.get(i);
-            if (!isLost(term) || i + 1 == terms.size() || !isLost(terms.get(i + 1))) {
-                clauses.add(
-                        first < i
-                                ? "nobody won terms " + terms.get(first) + " to " + term
-                                : ofTerm(term));
+            if (!isLostElection(term)
+                    || i + 1 == terms.size()
+                    || !isLostElection(terms.get(i + 1))) {
+                clauses.add(isLostElection(term) ? ofLost(terms.get(first), term) : ofTerm(term));
                 first = i + 1;
             }
         }
@@ -109,12 +108,35 @@ public final class ElectionWinners {
 
     private String ofTerm(long term) {
         List<NodeId> won = winners(in(term));
-        if (isLost(term)) {
-            return "nobody won term " + term;
+        if (!hasBegun(term)) {
+            return isLost(term)
+                    ? NodeId.list(candidates(in(term).stream())) + " lost the pre-vote for term "
+                            + term
+                    : "the pre-vote for term " + term + " was still open when the run ended";
         }
         return won.isEmpty()
                 ? "nobody had won term " + term + " yet when the run ended"
                 : NodeId.list(won) + " won term " + term;
+    }
+
+    /** Names a candidate that had no rival in these terms. */
+    private String ofLost(long first, long last) {
+        List<NodeId> candidates = candidates(attempts.stream()
+                .filter(one -> !one.preVote() && one.term() >= first && one.term() <= last));
+        String terms = first == last ? "term " + last : "terms " + first + " to " + last;
+        return candidates.size() == 1
+                ? candidates.get(0) + " lost the election" + (first == last ? "" : "s") + " of "
+                        + terms
+                : "nobody won " + terms;
+    }
+
+    /** A pre-vote asks about a term without beginning it. */
+    private boolean hasBegun(long term) {
+        return in(term).stream().anyMatch(one -> !one.preVote());
+    }
+
+    private boolean isLostElection(long term) {
+        return hasBegun(term) && isLost(term);
     }
 
     private boolean isLost(long term) {
@@ -130,6 +152,10 @@ public final class ElectionWinners {
                 .filter(ElectionAttempt::won)
                 .map(ElectionAttempt::candidate)
                 .toList();
+    }
+
+    private static List<NodeId> candidates(Stream<ElectionAttempt> attempts) {
+        return attempts.map(ElectionAttempt::candidate).distinct().toList();
     }
 
     private static String joined(List<String> clauses) {

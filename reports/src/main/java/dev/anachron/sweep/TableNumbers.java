@@ -91,8 +91,11 @@ public record TableNumbers(
     /** 1 if no client skips requests while it waits for an answer, otherwise 0. */
     public static final String ALL_OPEN = "clients.open";
 
-    /** Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0. */
+    /** Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0. With faults, elections count from the first one on. */
     public static final String NOBODY_ELECTED = "nobody-elected";
+
+    /** For the same runs: 1 if an election before the first fault was left out; otherwise it is absent. */
+    static final String EARLY_ELECTION = "election-before-fault";
 
     /** Before a node's name, for the same runs: 1 if it was elected, otherwise 0. */
     static final String ELECTED = "elected@";
@@ -146,10 +149,20 @@ public record TableNumbers(
     }
 
     private static void addElected(Dossier run, SortedMap<String, Double> numbers) {
-        List<NodeId> elected = run.parts().stream()
+        long faultNanos = run.timeline().faults().stream()
+                .mapToLong(fault -> fault.fromNanos())
+                .min()
+                .orElse(0);
+        List<RoleSpan> leaderships = run.parts().stream()
                 .flatMap(part -> part.timeline().leaderships().stream())
+                .toList();
+        List<NodeId> elected = leaderships.stream()
+                .filter(one -> one.fromNanos() >= faultNanos)
                 .map(RoleSpan::node)
                 .toList();
+        if (elected.size() < leaderships.size()) {
+            numbers.put(EARLY_ELECTION, 1.0);
+        }
         numbers.put(NOBODY_ELECTED, elected.isEmpty() ? 1.0 : 0.0);
         run.parts().stream()
                 .flatMap(part -> part.shard().nodes().stream())

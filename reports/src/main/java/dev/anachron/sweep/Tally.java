@@ -169,6 +169,11 @@ public final class Tally {
         return ofTable.containsKey(TableNumbers.NOBODY_ELECTED);
     }
 
+    /** Whether some of these runs had an election before their first fault, whose winner is left out. */
+    public boolean omitsEarlyElections() {
+        return ofTable.containsKey(TableNumbers.EARLY_ELECTION);
+    }
+
     /** Of such runs, the number in which no node was elected. */
     public long nobodyElected() {
         return Math.round(tableMean(TableNumbers.NOBODY_ELECTED) * ended);

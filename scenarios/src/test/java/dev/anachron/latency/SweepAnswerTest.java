@@ -51,6 +51,21 @@ class SweepAnswerTest {
         assertThat(sweep.out().resolve("report.html")).content().contains("S3’, nobody won.");
     }
 
+    @Test
+    void theElectionAtTheStartIsNotTheResultOfAFault() throws IOException {
+        SweepRun sweep =
+                SweepRun.of(folder, """
+                duration: 3s
+                cluster: { protocol: raft, nodes: 3 }
+                faults: [{ at: 1s, crash: leader }]
+                """, "--seeds", "1..4", "--set", "faults.1.crash=leader,all");
+        assertThat(sweep.said())
+                .contains(
+                        "all’, from the first fault on, nobody won.",
+                        "leader’, from the first fault on, every run had a winner",
+                        "An election counts only if it has a winner");
+    }
+
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             latency.read.p50  | network.latency: { from: 1ms, to: 16ms, points: 3, scale: log } | 0 | 4ms 8 ms (8 ms to 8 ms) & held in these runs: linearizability

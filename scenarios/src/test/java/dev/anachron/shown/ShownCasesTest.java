@@ -54,6 +54,7 @@ class ShownCasesTest {
             retried-after-others     | Other transactions had committed meanwhile          | No violation was found
             never-acknowledged       | had been acknowledged or read                       | An acknowledged change was lost
             no-repair                | had found B out of date, but had not repaired it    | hint
+            lost-repair              | Repair                                              | had not repaired
             timeout-picks-leader     | The write x=2 by ann got no answer                  | lost the election
             """)
     void theTerminalSaysWhatHappened(String file, String said, String unsaid) throws Exception {

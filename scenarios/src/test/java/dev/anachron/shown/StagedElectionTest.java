@@ -14,6 +14,7 @@ import dev.anachron.load.Source;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.report.ElectionAttempt;
+import dev.anachron.report.ElectionWinners;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
@@ -120,7 +121,7 @@ class StagedElectionTest {
                 .startsWith("In ‘a’, a won")
                 .endsWith("c and d won, and nobody won in ‘b’, ‘e’ and ‘f’.");
         assertThat(labels(shown))
-                .contains("1 election: c won term 8", "0 elections: nobody won term 8");
+                .contains("1 election: c won term 8", "0 elections: b lost the election of term 8");
         assertThat(entries(shown)
                         .map(entry -> ((Mark.Boxes) entry.mark()).style())
                         .distinct())
@@ -178,6 +179,10 @@ class StagedElectionTest {
     @CsvSource(delimiter = '|', textBlock = """
             false | { at: 10ms, timeout: n1 }
             false | { at: 10ms, timeout: n1 }, { at: 200ms, timeout: n2 }, { at: 1s, crash: [n1, n2] }
+            true  | { at: 1s, timeout: n2 }
+            true  | { at: 10ms, timeout: n1 }, { at: 1s, for: 2s, partition: [[n3], [others]] }, { at: 1010ms, timeout: n3 }
+            true  | { at: 1ms, for: 50ms, partition: [[n3], [others]] }, { at: 10ms, timeout: n2 }
+            true  | { at: 1ms, for: 50ms, partition: [[n3], [others]] }, { at: 10ms, timeout: n3 }
             true  | { at: 10ms, timeout: n1 }, { at: 1s, timeout: n2 }
             true  | { at: 400ms, for: 110ms, crash: n3 }, { at: 511ms, timeout: n3 }
             """)
@@ -193,6 +198,36 @@ class StagedElectionTest {
                 """.formatted(faults)), 1)
                                 .get(0)))
                 .isEqualTo(staged);
+    }
+
+    @Test
+    void aQuestionAboutElectionsIsAnsweredDespiteAScript() throws Exception {
+        assertThat(Shown.of("""
+                duration: 1s
+                about: elections
+                cluster: { protocol: raft, nodes: 3 }
+                clients: [{ name: c }]
+                script: [{ at: 450ms, client: c, write: { x: 1 } }]
+                faults: [{ at: 10ms, timeout: n2 }]
+                """).terminal()).contains("n2 won the election of term 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | { at: 50ms, timeout: n3 }                             | n3 lost the pre-vote for term 2
+            false | { at: 50ms, timeout: n3 }                             | n3 lost the election of term 2
+            false | { at: 50ms, timeout: n3 }, { at: 90ms, timeout: n3 }  | n3 lost the elections of terms 2 to 3
+            false | { at: 50ms, timeout: [n2, n3] }                       | nobody won term 2
+            """)
+    void aLossNamesItsOnlyCandidateAndNoTermThatNeverBegan(
+            boolean preVote, String faults, String text) throws Exception {
+        String yaml = STAGE.formatted(
+                        3,
+                        "{ n1: [1, 1], n2: [1], n3: [1] }",
+                        "{ at: 1ms, partition: [[n3], [others]] }, " + faults)
+                .replace("settings: {", "settings: { pre-vote: " + preVote + ",");
+        assertThat(new ElectionWinners(judged(new Source("case.yaml", yaml), 1).get(0)).text())
+                .isEqualTo(text);
     }
 
     @Test

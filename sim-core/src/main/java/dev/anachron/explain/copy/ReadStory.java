@@ -1,6 +1,7 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -228,7 +229,7 @@ public final class ReadStory {
         return paths.madeNanos(answer.invokedNanos());
     }
 
-    /** Tells if the read that had seen the change left it missing at replicas which both reads asked; returns whether it did. */
+    /** Tells if the read that had seen the change sent no repair to replicas which both reads asked; returns whether it did. */
     private boolean tellUnrepaired(
             Operation before, Change change, Copies copies, List<NodeId> unreached) {
         if (!(copies.presence() instanceof VersionPresence versions)
@@ -237,16 +238,33 @@ public final class ReadStory {
                 || !before.version().equals(change.version())) {
             return false;
         }
-        List<Fact.Served.Heard> heard = Exchange.of(before, story.trace()).heard();
+        Exchange its = Exchange.of(before, story.trace());
+        List<Fact.Served.Heard> heard = its.heard();
         List<NodeId> nodes = heard.stream()
                 .filter(one -> !versions.covers(one.version()) && unreached.contains(one.replica()))
                 .map(Fact.Served.Heard::replica)
+                .filter(node -> !sentRepair(before, its, node, versions))
                 .toList();
         if (nodes.isEmpty() || heard.stream().noneMatch(one -> versions.covers(one.version()))) {
             return false;
         }
         story.add(new ReplicationClaim.Unrepaired(answer.invokedNanos(), before, change, nodes));
         return true;
+    }
+
+    /** Whether the node that served a read sent the change to a replica meanwhile, other than as part of the write itself. */
+    private boolean sentRepair(
+            Operation read, Exchange its, NodeId replica, VersionPresence versions) {
+        Noted made = versions.made();
+        return story.trace()
+                .of(Sent.class)
+                .takeWhile(sent -> sent.atNanos() <= its.answeredNanos())
+                .anyMatch(sent -> sent.atNanos() >= read.invokedNanos()
+                        && sent.from().equals(read.servedBy())
+                        && sent.to().equals(replica)
+                        && (made == null || sent.cause() != made.cause())
+                        && DescriptionSearch.saysKey(sent.message(), versions.key())
+                        && DescriptionSearch.saysVersion(sent.message(), versions::covers));
     }
 
     /** The version that the answered change made, which hides what its node had before. */
