@@ -26,8 +26,8 @@ public enum FaultType {
     CLOCK("clock fault"),
     BYZANTINE("Byzantine fault"),
     TRANSFER("hand-over"),
-    MEMBERSHIP("addition of a node"),
-    REMOVAL("removal of a node"),
+    MEMBERSHIP("addition to the cluster"),
+    REMOVAL("removal from the cluster"),
     /** No fault of the scenario: a node has crashed by its own exception. */
     EXCEPTION("exception"),
     /** A fault that does not say. */

@@ -17,7 +17,7 @@ import java.util.List;
 public record Membership(List<String> add, List<String> remove) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "membership",
-            "Tells the leader of the moment to add servers to the cluster or to remove some.",
+            "Tells the leader of the moment to add servers to the cluster or to remove some. With `joint`, a list is one change.",
             FaultKind.Shape.ADD_OR_REMOVE,
             List.of(),
             false,
