@@ -20,18 +20,20 @@ public record HistoryReport(
      * What the file of a history adds to its operations.
      *
      * @param notes sentences about how it was read
+     * @param premises sentences about how it was read that belong to the answer
      * @param timed whether it has times; otherwise its events are a millisecond apart
      * @param lines the line of an operation, by its number; 0 for none
      * @param words an operation with its result and without its client, in the terms of the file
      */
     public record Source(
             List<String> notes,
+            List<String> premises,
             boolean timed,
             IntUnaryOperator lines,
             Function<Operation, String> words) {
         /** For a history with times that comes from no file. */
         public static Source of(List<String> notes) {
-            return new Source(notes, true, id -> 0, Operation::textWithoutClient);
+            return new Source(notes, List.of(), true, id -> 0, Operation::textWithoutClient);
         }
     }
 

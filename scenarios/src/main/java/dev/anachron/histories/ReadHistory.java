@@ -2,6 +2,7 @@ package dev.anachron.histories;
 
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.histories.notation.Premises;
 import dev.anachron.history.History;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public record ReadHistory(
         @Nullable NothingLost kept,
         KnownOrder order,
         List<String> notes,
+        Premises premises,
         List<FaultReport> faults) {
 
     /** The history without the operations that were added for initial values. */
@@ -44,12 +46,14 @@ public record ReadHistory(
     /** This history, to be judged by the order of its changes, and not only by whether one is lost. */
     public ReadHistory inOrder() {
         return new ReadHistory(
-                file, format, type, versioned, remark, history, lines, null, order, notes, faults);
+                file, format, type, versioned, remark, history, lines, null, order, notes, premises,
+                faults);
     }
 
     /** The same file with another form of its history. */
     public ReadHistory with(History other) {
         return new ReadHistory(
-                file, format, type, versioned, remark, other, lines, kept, order, notes, faults);
+                file, format, type, versioned, remark, other, lines, kept, order, notes, premises,
+                faults);
     }
 }

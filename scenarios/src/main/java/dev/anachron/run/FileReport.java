@@ -64,7 +64,12 @@ public final class FileReport {
                 read.history(),
                 read.faults(),
                 read.order(),
-                new HistoryReport.Source(all, read.remark() == null, read.lines()::get, words));
+                new HistoryReport.Source(
+                        all,
+                        read.premises().sentences(),
+                        read.remark() == null,
+                        read.lines()::get,
+                        words));
     }
 
     public static FileReport of(ReadTransactions read, List<String> notes) {
@@ -77,7 +82,11 @@ public final class FileReport {
                 read.records().faults(),
                 read.order(),
                 new HistoryReport.Source(
-                        notes, read.records().timed(), read::line, one -> words(read, one)));
+                        notes,
+                        List.of(),
+                        read.records().timed(),
+                        read::line,
+                        one -> words(read, one)));
     }
 
     private static Operation operation(
@@ -178,7 +187,8 @@ public final class FileReport {
         return new HistoryReport(
                 judged,
                 deciding,
-                new HistoryReport.Source(notes, timed, source.lines(), source.words()),
+                new HistoryReport.Source(
+                        notes, source.premises(), timed, source.lines(), source.words()),
                 version,
                 command);
     }

@@ -16,6 +16,7 @@ import dev.anachron.history.History;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -182,6 +183,7 @@ public final class HistoryJudgement {
                 .filter(finding -> asked.isEmpty()
                         ? finding.checker().equals(usual)
                         : asked.contains(finding.checker()))
+                .sorted(Comparator.comparingInt(finding -> asked.indexOf(finding.checker())))
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import dev.anachron.histories.Workload;
 import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.report.Judged.Finding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -159,6 +160,7 @@ public final class TransactionJudgement {
         return findings.stream()
                 .filter(finding ->
                         !asked.isEmpty() || !usual || finding.checker().equals(level))
+                .sorted(Comparator.comparingInt(finding -> asked.indexOf(finding.checker())))
                 .toList();
     }
 }

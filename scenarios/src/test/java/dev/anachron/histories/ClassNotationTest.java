@@ -223,6 +223,13 @@ class ClassNotationTest {
             0 ¬ P1: R(x)a  W(x)b                                 ¬ --initial a ¬ read x → "a"
             1 ¬ P1: W(x)1\\\\P2:        R(x)7                    ¬ --level sequential ¬ say --initial 7
             0 ¬ P1: W(x)a\\\\P2: W(x)b\\\\P3: R(x)b R(x)b        ¬ ¬ If pasting lost spaces
+            0 ¬ A: q.deq(empty) q.enq(x) ¬ ¬ queue
+            1 ¬ A: q.enq(x) q.deq(Empty) ¬ ¬ queue
+            0 ¬ A: q.enq(empty) q.deq(empty) p.deq(empty) ¬ ¬ queue
+            1 ¬ A: W(x)1 R(x)0 W(y)0 ¬ ¬ 0 is read from x but never written to it
+            0 ¬ A: W(X)1 R(x)NIL ¬ ¬ Warning: X and x differ only in case
+            1 ¬ A: W(x)1 R(x)NIL ¬ --level sequential --level linearizable ¬ sequential consistency and linearizability are violated. Sequential consistency: no. Linearizability: no.
+            0 ¬ A: |------Wx1------|\\\\B: |-Rx0-| |-Rx1-| ¬ ¬ with an older value in any one answer
             """)
     void aHistoryFromClassIsReadAsMeant(
             int code, String lines, @Nullable String options, String said) throws IOException {
@@ -251,7 +258,11 @@ class ClassNotationTest {
             P1 W(x)a                             ¬ 1:1: this is no lane
             P1 |--Wx1--|                         ¬ 1:1: this stands before the first bar
             | P1 | W(x)a |                       ¬ 1:3: 'P1' is no operation
-            |--Wx1--| |--Rx1--|\\\\Wx1 Rx1       ¬ 2:1: this is no lane
+            |--Wx1--| |--Rx1--|\\\\Wx1 Rx1       ¬ 2:1: this line has neither a name nor bars
+            P1: W(x)1\\\\   W(x)2\\\\P2: R(x)1 ¬ 2:4: this line has neither a name nor bars
+            A: |--write 1--| ¬ 1:7: this write names no object
+            A: |--W(x)1--| |--R(0)--| ¬ 1:19: this read names no object
+            A: |--W(1)2--| ¬ 1:7: '1' is not the name of an object
             w1(x)1 r2(x)1                        ¬ 1:1: 'w1(x)1' has the number of a process
             """)
     void whatCouldBeMisreadIsRefusedWithItsCause(String lines, String message) throws IOException {
@@ -263,7 +274,7 @@ class ClassNotationTest {
     void lanesThatKeptTheirSpacesGetNoNote() throws IOException {
         assertThat(check("P1: W(x)a\nP2:    R(x)a").unwrapped())
                 .contains("Valid")
-                .doesNotContain("pasting", "start at 0", "without a name");
+                .doesNotContain("pasting", "start at 0", "without a name", "Warning");
     }
 
     @Test
@@ -363,6 +374,20 @@ class ClassNotationTest {
     }
 
     @Test
+    void theSlideSaysWhatItsAnswerRestsOn() throws Exception {
+        ReadHistory read = HistoryFile.read(
+                Files.writeString(folder.resolve("h.txt"), "A: W(X)1 R(x)0"),
+                HistoryFile.As.IT_SAYS);
+        List<Finding> asked = HistoryJudgement.of(read, List.of("linearizable"), null);
+        PageView page = HistoryView.of(FileReport.of(read, List.of(), Operation::textWithoutClient)
+                .with("h", asked, asked, "", ""));
+        assertThat(FirstPicture.slide(page).drawing().texts().stream()
+                        .map(Text::words)
+                        .collect(Collectors.joining(" ")))
+                .contains("X and x differ only in case", "Objects start at 0.");
+    }
+
+    @Test
     void aLongHistoryIsRefused() throws IOException {
         assertThat(check("c1 write x=1 from 0 to 0 ms\n".repeat(1001))
                         .err()
@@ -394,7 +419,7 @@ class ClassNotationTest {
         check("A: W(x)a\nB:        R(x)NIL", "--level", "sequential", "--out", out.toString());
         assertThat(out.resolve("report.html"))
                 .content()
-                .contains("Any other possible answer would satisfy it, too.")
+                .contains("An older value in any one answer would satisfy it, too.")
                 .doesNotContain("Yes, but");
     }
 }

@@ -58,6 +58,7 @@ final class VerdictText {
     private final String contents;
     private final @Nullable String remark;
     private final boolean versioned;
+    private final List<String> warnings;
 
     /** Null for transactions. */
     private final @Nullable History history;
@@ -80,6 +81,7 @@ final class VerdictText {
                                 : "; its events are a millisecond apart here.");
         this.history = read.history();
         this.versioned = read.versioned();
+        this.warnings = read.premises().warnings();
         this.lines = read.lines()::get;
     }
 
@@ -94,6 +96,7 @@ final class VerdictText {
                 ? "It does not say when; only the order of each session is known."
                 : null;
         this.versioned = false;
+        this.warnings = List.of();
         this.history = null;
         this.lines = read::line;
     }
@@ -108,9 +111,13 @@ final class VerdictText {
         line(conclusion(deciding));
         HistoryAnswer.lines(deciding, history != null && SerialOrder.isSmall(history))
                 .forEach(answer -> line("  " + answer));
+        warnings.forEach(warning ->
+                line(terminal.doubtful("Warning") + ": " + ControlCharacters.escaped(warning)));
         terminal.out().println(terminal.bold(ControlCharacters.escaped(file)) + ":");
         line("  " + contents);
-        notes.forEach(note -> line(ControlCharacters.escaped(note)));
+        notes.stream()
+                .filter(note -> !warnings.contains(note))
+                .forEach(note -> line(ControlCharacters.escaped(note)));
         if (remark != null) {
             line(remark);
         }
@@ -165,7 +172,10 @@ final class VerdictText {
 
     private String conclusion(List<Finding> deciding) {
         OverallVerdict overall = OverallVerdict.of(deciding);
-        String names = ": " + listed(overall.names());
+        String names = ": "
+                + (overall.names().size() <= LISTED
+                        ? Enumerations.all(PromiseNouns.of(overall.names()))
+                        : listed(overall.names()));
         boolean one = overall.names().size() == 1;
         return switch (overall.status()) {
             case VALID ->
@@ -225,7 +235,7 @@ final class VerdictText {
         List<Verdict> verdicts = findings.stream().map(Finding::verdict).toList();
         if (verdicts.stream().anyMatch(VerdictText::untested)) {
             line("");
-            line("untested: it held, but so it would with any other possible answer, as in a"
+            line("untested: it held, but so it would with an older value in any one answer, as in a"
                     + " history without reads. --json says of each model what was missing.");
         }
         if (verdicts.stream().anyMatch(ReadsOfRegisters::notJudged)) {

@@ -6,15 +6,14 @@ import dev.anachron.histories.edn.Edn;
 import dev.anachron.history.Operation;
 import dev.anachron.text.MalformedException;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The value at which the objects of a history from class start. */
 public final class InitialValue {
-    public static final String ZERO_NOTE =
-            "Objects start at 0, because 0 is read but never written. For another start, give --initial, such as --initial NIL.";
-
     private static final Value ZERO = Value.of(0);
 
     private InitialValue() {}
@@ -29,9 +28,14 @@ public final class InitialValue {
         }
     }
 
-    /** Whether all objects are registers, one is found at 0 although that is never written to it, and none is found empty. */
-    public static boolean isZero(List<Operation> operations) {
-        Set<String> found = new HashSet<>();
+    public static String zeroNote(String object) {
+        return "Objects start at 0, because 0 is read from " + object
+                + " but never written to it. For another start, give --initial, such as --initial NIL.";
+    }
+
+    /** The first object that is found at 0 although that is never written to it, if all are registers and none is found empty. */
+    public static Optional<String> foundAtZero(List<Operation> operations) {
+        Set<String> found = new LinkedHashSet<>();
         Set<String> written = new HashSet<>();
         for (Operation one : operations) {
             Command command = one.command();
@@ -45,10 +49,10 @@ public final class InitialValue {
                 seen = one.ok() && one.mayChange() ? swap.expected() : null;
                 made = one.mayChange() ? swap.value() : null;
             } else if (!(command instanceof Command.Delete)) {
-                return false;
+                return Optional.empty();
             }
             if (Value.NIL.equals(seen)) {
-                return false;
+                return Optional.empty();
             } else if (ZERO.equals(seen)) {
                 found.add(command.key());
             }
@@ -56,6 +60,6 @@ public final class InitialValue {
                 written.add(command.key());
             }
         }
-        return !written.containsAll(found);
+        return found.stream().filter(key -> !written.contains(key)).findFirst();
     }
 }

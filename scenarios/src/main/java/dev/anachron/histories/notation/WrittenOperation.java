@@ -5,6 +5,7 @@ import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Event;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -30,7 +31,24 @@ record WrittenOperation(
      *
      * @param key has the place of the whole operation
      */
-    record Call(Function function, Edn key, Edn argument, Edn result) {}
+    record Call(Function function, Edn key, Edn argument, Edn result) {
+        /** A dequeue of {@code empty} found no item, unless that word is enqueued in its queue. */
+        Call among(List<Call> all) {
+            boolean nothing = function == Function.DEQUEUE
+                    && isEmpty(result)
+                    && all.stream()
+                            .noneMatch(other -> other.function == Function.ENQUEUE
+                                    && other.key.text().equals(key.text())
+                                    && isEmpty(other.argument));
+            return nothing
+                    ? new Call(function, key, argument, new Edn.Nil(result.line(), result.column()))
+                    : this;
+        }
+
+        private static boolean isEmpty(Edn value) {
+            return value instanceof Edn.Str word && word.string().equalsIgnoreCase("empty");
+        }
+    }
 
     /** Its beginning or its end, as Jepsen would have recorded it. */
     Event event(Call call, int process, boolean end) {

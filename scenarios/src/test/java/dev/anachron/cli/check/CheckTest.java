@@ -237,8 +237,8 @@ class CheckTest {
                   │  └─ safe                    violated
                   └─ convergence                holds, untested
 
-                untested: it held, but so it would with any other possible answer, as in a
-                history without reads. --json says of each model what was missing.
+                untested: it held, but so it would with an older value in any one answer, as in
+                a history without reads. --json says of each model what was missing.
 
                 Strongest that held: none that was tested.
 
