@@ -184,7 +184,7 @@ class ModelsReferenceTest {
                 first, so `monotonic-reads` is violated. If `c3` also wrote x=1, `c2` may have read that write, and the
                 promise holds.
 
-                An [*untested*](verdicts.md#untested) model holds, but no other possible answer would have broken it: a
+                An [*untested*](verdicts.md#untested) model holds, but no single older answer would have broken it: a
                 history without a second read keeps `monotonic-reads` and says nothing about the store.
                 """);
         EXAMPLES.forEach(this::model);
