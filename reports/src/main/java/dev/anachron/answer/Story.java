@@ -30,12 +30,18 @@ public record Story(String title, String heading, List<Evidence> steps) {
                         Waits.isAbout(focus.finding().checker())
                                 ? "What was waited for"
                                 : focus.isError(judged)
-                                                || summary.variant(judged).violated()
+                                                || tellsBrokenPromise(judged, summary)
                                                 || summary.variant(judged).wrong()
                                         ? "Why it was violated"
                                         : "What happened",
                         focus.heading(judged),
                         focus.steps(judged)));
+    }
+
+    /** The story of the stalest read is that of a number, but it proves a violation. An expected number of aborts does not. */
+    private static boolean tellsBrokenPromise(Judged judged, RunSummary summary) {
+        return summary.variant(judged).violated()
+                && !Findings.names(judged.findings(), Status.INVALID).isEmpty();
     }
 
     /** The story of the variant's finding, or else why a promise held. */

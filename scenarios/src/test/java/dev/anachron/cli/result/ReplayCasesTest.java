@@ -116,8 +116,20 @@ class ReplayCasesTest {
     }
 
     @Test
-    void onlyAnIncompleteProofIsCalledAnExcerpt() {
-        assertThat(Ran.of("check", CASES.resolve("short-proof.edn").toString())
+    void anIncompleteProofIsCalledAnExcerptUnlessAWeakerModelHasAWholeOne() throws IOException {
+        Path small = CASES.resolve("short-proof.edn");
+        assertThat(Ran.of("check", small.toString()).out())
+                .contains("since each implies")
+                .doesNotContain("excerpt");
+
+        // Weaker models are judged unasked only in a short history.
+        String earlier = """
+                {:process 9, :type :invoke, :f :read, :value nil}
+                {:process 9, :type :ok, :f :read, :value nil}
+                """.repeat(25);
+        Path longer =
+                Files.writeString(folder.resolve("longer.edn"), earlier + Files.readString(small));
+        assertThat(Ran.of("check", longer.toString(), "--level", "linearizable")
                         .out()
                         .split("\\R\\R"))
                 .filteredOn(paragraph -> paragraph.contains("excerpt"))
