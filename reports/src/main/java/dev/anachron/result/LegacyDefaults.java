@@ -9,6 +9,7 @@ import dev.anachron.page.Lesson;
 import dev.anachron.page.PageView;
 import dev.anachron.page.Reply;
 import dev.anachron.page.SidesView;
+import dev.anachron.page.Slides;
 import dev.anachron.page.Subject;
 import dev.anachron.page.SubjectSelector;
 import dev.anachron.page.TransactionCost;
@@ -42,6 +43,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(RunTable.Common.class, RunTable.Common.NONE),
             Map.entry(Table.Marks.class, Table.Marks.NONE),
             Map.entry(Overview.class, Overview.NONE),
+            Map.entry(Slides.class, Slides.NONE),
             Map.entry(Reply.class, Reply.NONE),
             Map.entry(VariantHeadline.class, VariantHeadline.NONE),
             Map.entry(TransactionCost.class, TransactionCost.NONE),

@@ -1,0 +1,22 @@
+package dev.anachron.page;
+
+import dev.anachron.picture.view.Slide;
+import java.util.List;
+
+/** The slides of a result besides those of its first picture and its steps. */
+public record Slides(List<Named> all) {
+    public static final Slides NONE = new Slides(List.of());
+
+    /**
+     * A slide with the name of its file.
+     *
+     * @param variant the variant in whose folder the file is; empty for the folder of the result
+     * @param mermaid its arrows as Mermaid text; empty if no such file is written
+     */
+    public record Named(String name, String variant, Slide slide, String mermaid) {}
+
+    /** Those in the folder of a variant, or for an empty name in that of the result. */
+    public List<Named> of(String variant) {
+        return all.stream().filter(one -> one.variant.equals(variant)).toList();
+    }
+}
