@@ -222,12 +222,7 @@ public record SiteView(
 
         /** The most informative charts, the best first. */
         private static final List<String> TELLING = List.of(
-                "staleness-distribution",
-                "clock-error",
-                "leaders",
-                "elections",
-                "messages",
-                "operations");
+                "staleness-distribution", "clock-error", "leaders", "elections", "operations");
 
         static Thumbnail of(PageView page) {
             String scene = page.shown().glance().narrow();

@@ -225,6 +225,11 @@ final class HoldingRows {
         });
     }
 
+    void keepOnly(List<String> keys) {
+        held.keySet().retainAll(keys);
+        hinted.keySet().retainAll(keys);
+    }
+
     List<Holding> rows(ToIntFunction<NodeId> place) {
         List<Holding> rows = new ArrayList<>();
         if (!reported.isEmpty()) {

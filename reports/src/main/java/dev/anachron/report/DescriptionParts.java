@@ -31,11 +31,25 @@ public final class DescriptionParts implements Description {
         }
     }
 
-    private DescriptionParts() {}
+    private final boolean opensLists;
+
+    private DescriptionParts(boolean opensLists) {
+        this.opensLists = opensLists;
+    }
+
+    /** The requests that it names, also within lists such as the entries of a log. */
+    public static List<Request> requests(Described described) {
+        DescriptionParts description = new DescriptionParts(true);
+        described.describe(description);
+        return description.parts.stream()
+                .filter(Request.class::isInstance)
+                .map(Request.class::cast)
+                .toList();
+    }
 
     /** The parts in order. Those of a nested object take its place. */
     public static List<Described> of(Described described) {
-        DescriptionParts description = new DescriptionParts();
+        DescriptionParts description = new DescriptionParts(false);
         described.describe(description);
         return List.copyOf(description.parts);
     }
@@ -120,6 +134,10 @@ public final class DescriptionParts implements Description {
 
     @Override
     public Description list(List<? extends Described> items) {
+        if (opensLists) {
+            items.forEach(this::value);
+            return this;
+        }
         return add(to -> to.list(items));
     }
 

@@ -11,6 +11,14 @@ public sealed interface Pictured {
     /** One request with its messages. */
     record OfRequest(Operation request) implements Pictured {}
 
+    /**
+     * The space-time diagram of one request.
+     *
+     * @param exactly whether it must be this request, and not a similar one that a fault touched
+     * @param otherwise the picture if a leader changed during that request
+     */
+    record OfMessages(Operation request, boolean exactly, Pictured otherwise) implements Pictured {}
+
     /** The requests of a script, or else the answers, leaders and faults of the whole run. */
     record OfRun() implements Pictured {}
 

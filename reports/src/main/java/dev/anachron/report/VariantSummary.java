@@ -57,7 +57,8 @@ public record VariantSummary(
 
     /** The finding whose cause the answer names. The answer stands above the picture, so it explains what that shows. */
     public @Nullable Finding explained() {
-        return picture instanceof Pictured.OfFinding pictured ? pictured.finding() : finding;
+        Pictured usual = picture instanceof Pictured.OfMessages one ? one.otherwise() : picture;
+        return usual instanceof Pictured.OfFinding pictured ? pictured.finding() : finding;
     }
 
     public boolean wrong() {

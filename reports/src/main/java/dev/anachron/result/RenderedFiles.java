@@ -70,6 +70,7 @@ public final class RenderedFiles {
         if (FirstPicture.isIn(page)) {
             common.put(Rendering.WHY, () -> FirstPicture.slide(page).drawing());
         }
+        page.slides().of("").forEach(one -> common.put(one.name(), one.slide()::drawing));
         common.putAll(drawings(page.pictures(), scenario));
         rendered.add("", common);
         boolean several = page.variants().size() > 1;
@@ -79,6 +80,9 @@ public final class RenderedFiles {
             if (variant.steps().kind() == PictureKind.STEPS) {
                 own.put(Rendering.STEPS, () -> FirstPicture.steps(page, variant).drawing());
             }
+            page.slides()
+                    .of(variant.row().name())
+                    .forEach(one -> own.put(one.name(), one.slide()::drawing));
             rendered.add(folder, own);
             rendered.add(folder, variant.timeline());
         }

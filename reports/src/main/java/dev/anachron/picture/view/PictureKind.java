@@ -6,6 +6,8 @@ public enum PictureKind {
     UNKNOWN,
     /** A lane per node, with the messages of some requests. */
     ARROWS,
+    /** The space-time diagram of one request. */
+    MESSAGES,
     LOGS,
     VERSIONS,
     TRANSACTIONS,

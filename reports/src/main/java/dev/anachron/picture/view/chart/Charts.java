@@ -10,7 +10,6 @@ import dev.anachron.picture.view.chart.latency.LatencyChart;
 import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
 import dev.anachron.picture.view.chart.leaders.LeadersChart;
 import dev.anachron.picture.view.chart.map.ConsistencyMapChart;
-import dev.anachron.picture.view.chart.messages.MessagesChart;
 import dev.anachron.picture.view.chart.odds.OddsChart;
 import dev.anachron.picture.view.chart.operations.NodesChart;
 import dev.anachron.picture.view.chart.operations.OperationsChart;
@@ -42,7 +41,6 @@ public final class Charts {
             new ClockErrorChart(),
             new LeasesChart(),
             new OperationsChart(),
-            new MessagesChart(),
             new ClusterChart(),
             new StateChart());
 

@@ -1,0 +1,72 @@
+package dev.anachron.picture.view.messages;
+
+import dev.anachron.base.SimTime;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Places moments from left to right. They keep their order, but get the room that arrows and texts need instead of their distances. */
+final class EventOrder {
+    private static final double STEP = 6;
+    private static final double AFTER_PAUSE = 16;
+    private static final long PAUSE_NANOS = SimTime.millis(20);
+
+    /** The shares of the texts' wishes that are tried, until all fit. */
+    private static final List<Double> SHARES = List.of(1.0, 0.7, 0.45);
+
+    private final NavigableMap<Long, List<Gap>> gaps = new TreeMap<>();
+    private final NavigableMap<Long, Double> places = new TreeMap<>();
+
+    /** The least distance from an earlier moment. */
+    private record Gap(long sinceNanos, double width, boolean forText) {}
+
+    void add(long nanos) {
+        gaps.computeIfAbsent(nanos, first -> new ArrayList<>());
+    }
+
+    void separate(long fromNanos, long toNanos, double width, boolean forText) {
+        add(fromNanos);
+        if (fromNanos < toNanos) {
+            gaps.computeIfAbsent(toNanos, first -> new ArrayList<>())
+                    .add(new Gap(fromNanos, width, forText));
+        }
+    }
+
+    void place(double left, double right) {
+        for (double share : SHARES) {
+            places.clear();
+            gaps.forEach((nanos, own) -> places.put(nanos, least(nanos, own, share)));
+            if (places.lastEntry().getValue() <= right - left) {
+                break;
+            }
+        }
+        double scale = (right - left) / Math.max(1, places.lastEntry().getValue());
+        places.replaceAll((nanos, place) -> left + scale * place);
+    }
+
+    private double least(long nanos, List<Gap> own, double share) {
+        Map.Entry<Long, Double> before = places.lastEntry();
+        double place = before == null
+                ? 0
+                : before.getValue() + (nanos - before.getKey() > PAUSE_NANOS ? AFTER_PAUSE : STEP);
+        for (Gap gap : own) {
+            place = Math.max(place, x(gap.sinceNanos) + gap.width * (gap.forText ? share : 1));
+        }
+        return place;
+    }
+
+    /** A moment that was not added lies between its neighbours. */
+    double x(long nanos) {
+        Map.Entry<Long, Double> before = places.floorEntry(nanos);
+        Map.Entry<Long, Double> after = places.ceilingEntry(nanos);
+        if (before == null || after == null || before.equals(after)) {
+            return Objects.requireNonNullElse(before, after).getValue();
+        }
+        double share = (nanos - before.getKey()) / (double) (after.getKey() - before.getKey());
+        return before.getValue() + share * (after.getValue() - before.getValue());
+    }
+}

@@ -1,0 +1,57 @@
+package dev.anachron.player;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.engine.Run;
+import dev.anachron.player.Film.Window;
+import dev.anachron.player.NodeStates.Holding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * The values of one object at one node over a stretch of time.
+ *
+ * @param hint whether the node keeps them for another one
+ * @param values by the moment from which each was held; empty for none
+ */
+public record HeldSpans(NodeId node, String key, boolean hint, NavigableMap<Long, String> values) {
+    /** Those of all nodes that hold one of these objects in that time. The first step may lie before it. */
+    public static List<HeldSpans> of(Dossier dossier, Run run, List<String> keys, Interval time) {
+        WordTable words = new WordTable();
+        HoldingRows rows = new HoldingRows(
+                new RecordingWindows(List.of(new Window(time.fromNanos(), time.toNanos(), 0, 0))),
+                words,
+                run.states().values());
+        for (Dossier part : dossier.parts()) {
+            part.timeline()
+                    .replay(
+                            Math.min(time.toNanos(), run.trace().events().endNanos()),
+                            rows.observer(WriteOrder.of(part)));
+        }
+        rows.keepOnly(keys);
+        List<NodeId> nodes = new ArrayList<>();
+        List<Holding> holdings = rows.rows(node -> {
+            nodes.add(node);
+            return nodes.size() - 1;
+        });
+        List<String> texts = words.words();
+        List<HeldSpans> all = new ArrayList<>();
+        for (Holding holding : holdings) {
+            NavigableMap<Long, String> values = new TreeMap<>();
+            long atNanos = 0;
+            for (int row = 0; row < holding.at().size(); row++) {
+                atNanos += holding.at().get(row);
+                long word = holding.value().get(row);
+                values.put(atNanos, word < 0 ? "" : texts.get((int) word));
+            }
+            all.add(new HeldSpans(
+                    nodes.get(holding.party()), holding.object(), holding.hint(), values));
+        }
+        return all;
+    }
+}

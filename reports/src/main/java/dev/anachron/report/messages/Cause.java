@@ -1,0 +1,76 @@
+package dev.anachron.report.messages;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.RoleSpan;
+
+import java.util.List;
+import java.util.Optional;
+
+/** What a diagram follows through the trace. */
+public sealed interface Cause {
+    long fromNanos();
+
+    /** The moment at which it was over, if it ever was. */
+    long toNanos();
+
+    /** A client's request. */
+    record OfRequest(Operation request) implements Cause {
+        @Override
+        public long fromNanos() {
+            return request.invokedNanos();
+        }
+
+        @Override
+        public long toNanos() {
+            return request.returnedNanos();
+        }
+    }
+
+    /** The attempts of one or several rivals to become leader. */
+    record OfElection(List<RoleSpan> attempts) implements Cause {
+        @Override
+        public long fromNanos() {
+            return attempts.get(0).fromNanos();
+        }
+
+        /** A candidate that is cut off may never learn the outcome. */
+        @Override
+        public long toNanos() {
+            return Math.min(
+                    attempts.get(attempts.size() - 1).toNanos(), fromNanos() + SimTime.SECOND);
+        }
+    }
+
+    /** The first messages from this moment on, in a run with neither requests nor elections. */
+    record FirstMessages(long fromNanos) implements Cause {
+        @Override
+        public long toNanos() {
+            return SimTime.NEVER;
+        }
+    }
+
+    /** A moment without messages up to which the lanes reach, such as the loss of a write. */
+    record Moment(long fromNanos) implements Cause {
+        @Override
+        public long toNanos() {
+            return fromNanos;
+        }
+    }
+
+    /** The election that is under way at this time, or else the next one. */
+    static Optional<OfElection> election(Judged judged, long atNanos) {
+        List<RoleSpan> attempts = judged.dossier().timeline().roles().stream()
+                .filter(one -> one.role().stands())
+                .toList();
+        return attempts.stream()
+                .filter(one -> one.toNanos() > atNanos)
+                .findFirst()
+                .map(first -> new OfElection(attempts.stream()
+                        .filter(one -> one.role().equals(first.role())
+                                && one.fromNanos() >= first.fromNanos()
+                                && one.fromNanos() <= first.toNanos())
+                        .toList()));
+    }
+}

@@ -1,0 +1,227 @@
+package dev.anachron.report.messages;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.report.DescriptionParts;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. */
+record Exchanges(MessageLog log, List<NodeId> nodes) {
+    private static final int FIRST = 16;
+
+    /** A message that belongs to several causes goes to the first. */
+    List<Exchange> of(List<Cause> causes) {
+        Set<Arrow> taken = new LinkedHashSet<>();
+        List<Exchange> own = new ArrayList<>();
+        for (Cause cause : causes) {
+            Exchange all = of(cause);
+            own.add(all.with(all.arrows().stream().filter(taken::add)));
+        }
+        long lastNanos = causes.stream().mapToLong(Cause::toNanos).max().orElse(0);
+        return own.stream()
+                .map(one -> one.with(Stream.concat(
+                        one.arrows().stream(), lateCopies(one, lastNanos).filter(taken::add))))
+                .toList();
+    }
+
+    private Exchange of(Cause cause) {
+        if (cause instanceof Cause.OfRequest one) {
+            return ofRequest(one);
+        } else if (cause instanceof Cause.OfElection one) {
+            return ofElection(one);
+        }
+        long count = cause instanceof Cause.FirstMessages ? FIRST : 0;
+        List<Arrow> first =
+                log.sentBetween(cause.fromNanos(), cause.toNanos()).limit(count).toList();
+        return new Exchange(cause, first, Collections.emptySet(), cause.toNanos());
+    }
+
+    private Exchange ofRequest(Cause.OfRequest cause) {
+        Operation request = cause.request();
+        NodeId client = request.client();
+        List<Arrow> meanwhile =
+                log.sentBetween(cause.fromNanos(), cause.toNanos()).toList();
+        DescriptionParts.Request name = name(request, meanwhile);
+        Predicate<Arrow> mayBelong = one -> isBetweenNodes(one)
+                || ((one.sent().from().equals(client) || one.sent().to().equals(client))
+                        && serial(one.message()).orElse(name.serial()) == name.serial());
+        Predicate<Arrow> belongs =
+                mayBelong.and(one -> names(one).isEmpty() || names(one).contains(name));
+        List<Arrow> chain = chain(log.completions.getOrDefault(request.id(), 0), cause, mayBelong);
+        List<Arrow> seeds = new ArrayList<>(chain);
+        meanwhile.stream()
+                .filter(mayBelong.and(
+                        one -> one.sent().from().equals(client) || names(one).contains(name)))
+                .forEach(seeds::add);
+        if (!request.ok()) {
+            seeds.addAll(lostBySilentNodes(client, seeds, meanwhile));
+        }
+        long decidedNanos = chain.isEmpty() ? cause.toNanos() : chain.get(0).sentNanos();
+        // After the answer, a further message of the same type on a link serves later requests.
+        Set<List<Object>> used = new LinkedHashSet<>();
+        return followed(
+                cause,
+                seeds,
+                chain,
+                decidedNanos,
+                belongs,
+                one -> used.add(List.of(one.from(), one.to(), one.message().type()))
+                        || one.sentNanos() < decidedNanos
+                        || !isBetweenNodes(one));
+    }
+
+    private Exchange ofElection(Cause.OfElection cause) {
+        List<Arrow> seeds = new ArrayList<>();
+        List<Arrow> chain = List.of();
+        long decidedNanos = cause.toNanos();
+        for (RoleSpan attempt : cause.attempts()) {
+            log.sentBetween(attempt.fromNanos(), attempt.fromNanos())
+                    .filter(one -> one.from().equals(attempt.node()) && isBetweenNodes(one))
+                    .forEach(seeds::add);
+            if (attempt.ended() instanceof Noted next
+                    && next.fact() instanceof Fact.Role role
+                    && role.leads()) {
+                chain = chain(next.cause(), cause, this::isBetweenNodes);
+                decidedNanos = next.atNanos();
+            }
+        }
+        Set<List<Object>> used = new LinkedHashSet<>();
+        return followed(
+                cause,
+                seeds,
+                chain,
+                decidedNanos,
+                this::isBetweenNodes,
+                one -> used.add(List.of(one.from(), one.to(), MessageLabels.of(one.message()))));
+    }
+
+    /** The seeds and all that they caused, in the order of sending. */
+    private Exchange followed(
+            Cause cause,
+            List<Arrow> seeds,
+            List<Arrow> chain,
+            long decidedNanos,
+            Predicate<Arrow> belongs,
+            Predicate<Arrow> isNew) {
+        PriorityQueue<Arrow> open = new PriorityQueue<>(
+                Comparator.comparingLong((Arrow one) -> one.sent().id())
+                        .thenComparingLong(Arrow::endNanos));
+        open.addAll(seeds);
+        Set<Arrow> seen = new LinkedHashSet<>();
+        List<Arrow> found = new ArrayList<>();
+        while (!open.isEmpty()) {
+            Arrow next = open.remove();
+            if (seen.add(next) && (isNew.test(next) || chain.contains(next))) {
+                found.add(next);
+                log.causedBy(next.input()).stream().filter(belongs).forEach(open::add);
+            }
+        }
+        return new Exchange(
+                cause,
+                found,
+                new TreeSet<>(chain.stream().map(one -> one.sent().id()).toList()),
+                decidedNanos);
+    }
+
+    /** The messages that led to an input, the last one first. */
+    private List<Arrow> chain(int input, Cause cause, Predicate<Arrow> belongs) {
+        List<Arrow> chain = new ArrayList<>();
+        Arrow arrow = log.handledAs(input);
+        while (arrow != null && arrow.sentNanos() >= cause.fromNanos() && belongs.test(arrow)) {
+            chain.add(arrow);
+            arrow = log.handledAs(arrow.sent().cause());
+        }
+        return chain;
+    }
+
+    /** If a node got the request and sent nothing because of it, the messages that it lost meanwhile show why. */
+    private List<Arrow> lostBySilentNodes(NodeId client, List<Arrow> seeds, List<Arrow> meanwhile) {
+        Map<List<NodeId>, Arrow> byLink = new LinkedHashMap<>();
+        for (Arrow asked : seeds) {
+            if (asked.sent().from().equals(client)
+                    && asked.fate() == Arrow.Fate.DELIVERED
+                    && log.causedBy(asked.input()).isEmpty()) {
+                meanwhile.stream()
+                        .filter(one -> one.from().equals(asked.to())
+                                && one.sentNanos() >= asked.endNanos()
+                                && one.fate() == Arrow.Fate.LOST
+                                && isBetweenNodes(one))
+                        .forEach(one -> byLink.putIfAbsent(List.of(one.from(), one.to()), one));
+            }
+        }
+        return List.copyOf(byLink.values());
+    }
+
+    /** The first message that brought a write to each node that its own messages had missed: by gossip, a hint or a later batch. */
+    private Stream<Arrow> lateCopies(Exchange exchange, long untilNanos) {
+        Operation write = exchange.request().filter(one -> !one.isRead()).orElse(null);
+        if (write == null) {
+            return Stream.empty();
+        }
+        DescriptionParts.Request name = name(write, exchange.arrows());
+        Set<NodeId> reached = new TreeSet<>();
+        exchange.arrows().stream()
+                .filter(one -> one.fate() == Arrow.Fate.DELIVERED)
+                .forEach(one -> reached.add(one.to()));
+        return log.sentBetween(write.invokedNanos(), untilNanos)
+                .filter(one -> isBetweenNodes(one)
+                        && one.fate() == Arrow.Fate.DELIVERED
+                        && !reached.contains(one.to())
+                        && (names(one).contains(name) || stores(one, write.version()))
+                        && reached.add(one.to()));
+    }
+
+    private boolean stores(Arrow arrow, Version version) {
+        return log.effects.getOrDefault(arrow.input(), List.of()).stream()
+                .anyMatch(event -> event instanceof Noted noted
+                        && noted.fact() instanceof Fact.Stored stored
+                        && stored.version().equals(version));
+    }
+
+    private boolean isBetweenNodes(Arrow arrow) {
+        return nodes.contains(arrow.from()) && nodes.contains(arrow.to());
+    }
+
+    /** The client and serial number by which messages and log entries name an operation. */
+    static DescriptionParts.Request name(Operation request, List<Arrow> among) {
+        long serial = among.stream()
+                .filter(one -> one.sent().from().equals(request.client()))
+                .flatMap(one -> serial(one.message()).stream())
+                .findFirst()
+                .orElse(0L);
+        return new DescriptionParts.Request(request.client(), serial);
+    }
+
+    private static Optional<Long> serial(Message message) {
+        if (message instanceof Request request) {
+            return Optional.of(request.serial());
+        }
+        return message instanceof Response response
+                ? Optional.of(response.serial())
+                : Optional.empty();
+    }
+
+    private static List<DescriptionParts.Request> names(Arrow arrow) {
+        return DescriptionParts.requests(arrow.message());
+    }
+}

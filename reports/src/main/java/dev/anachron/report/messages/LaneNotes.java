@@ -1,0 +1,128 @@
+package dev.anachron.report.messages;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Saved;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What the nodes of a diagram did between its arrows: they refused or waited for a reason, flushed a disk, or counted an event. */
+public final class LaneNotes {
+    private static final int REASONS_AT_MOST = 3;
+
+    /** A wait for the disk is shown from this part of its request's latency on. */
+    private static final int FIFTH = 5;
+
+    private final MessageDiagram diagram;
+    private final MessageLog log;
+
+    /** A short text at a stretch of a lane. */
+    public record Note(NodeId node, Interval time, String text) {}
+
+    LaneNotes(MessageDiagram diagram, MessageLog log) {
+        this.diagram = diagram;
+        this.log = log;
+    }
+
+    /** The protocol's own reasons in the order of time, grouped by their words. Refusals come before other rules if there are too many. */
+    public List<List<Reason>> reasons() {
+        Set<Integer> inputs =
+                new TreeSet<>(diagram.arrows().stream().map(Arrow::input).toList());
+        inputs.remove(TraceEvent.NO_INPUT);
+        Interval time = diagram.time();
+        Map<String, List<Reason>> byWords = new LinkedHashMap<>();
+        diagram.judged().run().trace().reasons().stream()
+                .filter(one ->
+                        one.atNanos() >= time.fromNanos() && diagram.nodes().contains(one.node()))
+                .filter(one -> one.kind() == Reason.Kind.WAITS
+                        ? isLongWait(one)
+                        : inputs.contains(one.cause()))
+                .sorted(Comparator.comparing(Reason::kind))
+                .forEach(one -> {
+                    List<Reason> same =
+                            byWords.computeIfAbsent(one.why(), first -> new ArrayList<>());
+                    if (same.stream().noneMatch(other -> other.node().equals(one.node()))) {
+                        same.add(one);
+                    }
+                });
+        return byWords.values().stream()
+                .limit(REASONS_AT_MOST)
+                .sorted(Comparator.comparingLong(same -> same.get(0).atNanos()))
+                .toList();
+    }
+
+    /** The wait of a single request is what its diagram is about, however short it is. */
+    private boolean isLongWait(Reason reason) {
+        return diagram.requests().stream()
+                .anyMatch(one -> one.client().equals(reason.party())
+                        && one.invokedNanos() <= reason.atNanos()
+                        && reason.atNanos() < one.returnedNanos()
+                        && (diagram.requests().size() == 1 || isSlow(one)));
+    }
+
+    /** Whether a request took so long that a diagram without a scale must say so. */
+    public static boolean isSlow(Operation request) {
+        return request.latencyNanos() >= SimTime.millis(100);
+    }
+
+    /** {@code n2 waited for a majority}. */
+    public static String sentence(List<Reason> same) {
+        Reason first = same.get(0);
+        String who = NodeId.list(same.stream().map(Reason::node).toList());
+        return who
+                + switch (first.kind()) {
+                    case REFUSES -> (same.size() > 1 ? ", each: " : ": ");
+                    case WAITS -> " waited for ";
+                    case ACTS -> " ";
+                }
+                + first.why() + ".";
+    }
+
+    /** The flushes that took much of a request's time, and the times of logical clocks. */
+    public List<Note> stretches() {
+        List<Note> notes = new ArrayList<>();
+        for (Exchange exchange : diagram.exchanges()) {
+            long leastNanos = Math.max(
+                    SimTime.MILLI,
+                    exchange.request()
+                            .map(one -> one.latencyNanos() / FIFTH)
+                            .orElse(SimTime.NEVER));
+            for (Arrow arrow : exchange.arrows()) {
+                log.effects.getOrDefault(arrow.input(), List.of()).stream()
+                        .filter(Saved.class::isInstance)
+                        .map(Saved.class::cast)
+                        .filter(saved -> saved.flushNanos() >= leastNanos)
+                        .limit(1)
+                        .forEach(saved -> notes.add(new Note(
+                                saved.node(),
+                                new Interval(saved.atNanos() - saved.flushNanos(), saved.atNanos()),
+                                "disk " + SimTime.length(saved.flushNanos()))));
+            }
+        }
+        Interval time = diagram.time();
+        for (Noted noted : diagram.judged().run().trace().events().noted(Fact.Event.class)) {
+            if (noted.atNanos() > time.toNanos() + SimTime.MILLI) {
+                break;
+            } else if (noted.fact() instanceof Fact.Event event
+                    && diagram.nodes().contains(noted.node())) {
+                notes.add(new Note(
+                        noted.node(),
+                        new Interval(noted.atNanos(), noted.atNanos()),
+                        event.time().toString()));
+            }
+        }
+        return notes;
+    }
+}
