@@ -31,27 +31,70 @@ public final class DescriptionParts implements Description {
         }
     }
 
-    private final boolean opensLists;
+    /** The number of a request or its answer: {@code #5}. */
+    public record Serial(long number) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.serial(number);
+        }
+    }
 
-    private DescriptionParts(boolean opensLists) {
-        this.opensLists = opensLists;
+    /** A fixed word or phrase. */
+    public record Word(String word) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.word(word);
+        }
+    }
+
+    /** A number with a name: {@code term=2}. */
+    public record Field(String name, long number) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.put(name, number);
+        }
+    }
+
+    /** A version, with a name or without: {@code prev=3@5}. */
+    public record Position(String name, Version version) implements Described {
+        @Override
+        public void describe(Description to) {
+            if (name.isEmpty()) {
+                to.value(version);
+            } else {
+                to.put(name, version);
+            }
+        }
+    }
+
+    /** A list, such as the entries of a message. */
+    public record Items(List<? extends Described> items) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.list(items);
+        }
+    }
+
+    private DescriptionParts() {}
+
+    /** The parts in order. Those of a nested object take its place. */
+    public static List<Described> of(Described described) {
+        DescriptionParts description = new DescriptionParts();
+        described.describe(description);
+        return List.copyOf(description.parts);
     }
 
     /** The requests that it names, also within lists such as the entries of a log. */
     public static List<Request> requests(Described described) {
-        DescriptionParts description = new DescriptionParts(true);
-        described.describe(description);
-        return description.parts.stream()
-                .filter(Request.class::isInstance)
-                .map(Request.class::cast)
-                .toList();
-    }
-
-    /** The parts in order. Those of a nested object take its place. */
-    public static List<Described> of(Described described) {
-        DescriptionParts description = new DescriptionParts(false);
-        described.describe(description);
-        return List.copyOf(description.parts);
+        List<Request> requests = new ArrayList<>();
+        for (Described part : of(described)) {
+            if (part instanceof Request request) {
+                requests.add(request);
+            } else if (part instanceof Items list) {
+                list.items().forEach(item -> requests.addAll(requests(item)));
+            }
+        }
+        return requests;
     }
 
     /** The first part, which is the name of a timer; empty if there is none. */
@@ -89,7 +132,7 @@ public final class DescriptionParts implements Description {
 
     @Override
     public Description word(String word) {
-        return add(to -> to.word(word));
+        return add(new Word(word));
     }
 
     @Override
@@ -104,12 +147,12 @@ public final class DescriptionParts implements Description {
 
     @Override
     public Description value(Version version) {
-        return add(to -> to.value(version));
+        return add(new Position("", version));
     }
 
     @Override
     public Description put(String name, long number) {
-        return add(to -> to.put(name, number));
+        return add(new Field(name, number));
     }
 
     @Override
@@ -119,12 +162,12 @@ public final class DescriptionParts implements Description {
 
     @Override
     public Description put(String name, Version version) {
-        return add(to -> to.put(name, version));
+        return add(new Position(name, version));
     }
 
     @Override
     public Description serial(long number) {
-        return add(to -> to.serial(number));
+        return add(new Serial(number));
     }
 
     @Override
@@ -134,11 +177,7 @@ public final class DescriptionParts implements Description {
 
     @Override
     public Description list(List<? extends Described> items) {
-        if (opensLists) {
-            items.forEach(this::value);
-            return this;
-        }
-        return add(to -> to.list(items));
+        return add(new Items(items));
     }
 
     @Override

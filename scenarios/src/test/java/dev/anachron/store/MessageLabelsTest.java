@@ -1,0 +1,111 @@
+package dev.anachron.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.engine.Simulation;
+import dev.anachron.generated.ScenarioGenerator;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.messages.MessageLabels;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The labels of arrows. The test is in this package to store messages without a file. */
+class MessageLabelsTest {
+    /** A description and its label, as patterns. Each must occur. */
+    private static final String[][] TEXTBOOK = {
+        {"RequestVote term=2 .*", "RequestVote term 2"},
+        {"VoteReply .* granted", "vote: yes"},
+        {"VoteReply .* refused", "vote: no"},
+        {"AppendEntries term=\\d+ prev=\\S+ commit.*", "heartbeat"},
+        {"AppendEntries .* \\[\\S+ no-op\\] .*", "AppendEntries prev \\S+"},
+        {"AppendEntries .* \\[\\S+ \\S+ write \\w+=\\d+\\] .*", "AppendEntries \\w+=\\d+"},
+        {"AppendReply .* match.*", "ok"},
+        {"AppendReply .* conflict.*", "refused"},
+        {"Replicate .* \\[\\S+ \\S+ write \\w+=\\d+\\] .*", "Replicate \\w+=\\d+"},
+        {"Put \\S+#\\d+ \\w+ \\d+ from \\S+", "Put \\w+=\\d+"},
+        {"Get \\S+#\\d+ \\w+", "Get \\w+"},
+        {"GetReply \\S+ \\d+ from \\S+", "has \\d+"},
+        {"Prepare ballot=\\d+ from=\\d+", "Prepare \\d+"},
+        {"Promise ballot=\\d+", "Promise \\d+"},
+        {"Accept \\S+ \\S+ write \\w+=\\d+ chosen.*", "Accept \\d+: \\w+=\\d+"},
+        {"Accept \\S+#\\d+ \\w+ \\S+ \\d+ from \\S+ told.*", "Accept \\S+: \\w+=[\\d…]+"},
+        {"Redirect \\S+ to n1.*", "ask n1"},
+        {"Redirect \\S+ to unknown.*", "no leader"},
+    };
+
+    @Test
+    @Tag("slow")
+    void labelsAreTheTextbooksAndSurviveStoring() {
+        Map<String, String> labels = new TreeMap<>();
+        for (int number = 1; number <= Integer.getInteger("anachron.labels", 120); number++) {
+            try {
+                RoundTrip store = new RoundTrip(new Words());
+                var setup = ScenarioGenerator.numbered(number)
+                        .load()
+                        .scenario()
+                        .variants()
+                        .get(0)
+                        .setup();
+                Simulation.of(setup, number)
+                        .run()
+                        .trace()
+                        .of(Sent.class)
+                        .limit(600)
+                        .forEach(sent -> {
+                            String label = MessageLabels.of(sent.message());
+                            assertThat(MessageLabels.of(((Sent) store.copy(sent)).message()))
+                                    .isNotBlank()
+                                    .isEqualTo(label);
+                            labels.put(sent.message().text(), label);
+                        });
+            } catch (InvalidScenarioException refused) {
+                // The generator also writes invalid scenarios.
+            }
+        }
+        for (String[] row : TEXTBOOK) {
+            assertThat(labels.keySet().stream()
+                            .filter(text -> text.matches(row[0]))
+                            .map(labels::get))
+                    .as(row[0])
+                    .isNotEmpty()
+                    .allMatch(label -> label.matches(row[1]));
+        }
+    }
+
+    @Test
+    void aRetryHasTheLabelOfItsOriginal() {
+        Request read = new Request(
+                new NodeId("c1"),
+                1,
+                1,
+                new Command.Read("x"),
+                ConsistencyLevel.STRONG,
+                Version.NONE);
+        assertThat(MessageLabels.of(read))
+                .isEqualTo(MessageLabels.of(read.attempt(2)))
+                .isEqualTo("read x");
+        assertThat(MessageLabels.of(new Response.Behind(1, 2, Version.NONE))).isEqualTo("behind");
+    }
+
+    @Test
+    void aUsersReplyIsNotTakenForRafts() {
+        record AppendReply() implements Message {
+            @Override
+            public void describe(Description to) {
+                to.word("AppendReply").put("term", 2).word("no");
+            }
+        }
+        assertThat(MessageLabels.of(new AppendReply())).isEqualTo("AppendReply term=2 no");
+    }
+}
