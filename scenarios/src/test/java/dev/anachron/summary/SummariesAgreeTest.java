@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
 import dev.anachron.answer.Answer;
+import dev.anachron.answer.ResultSentences;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.check.words.MeasureWords;
@@ -20,10 +21,13 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.VariantView;
 import dev.anachron.report.Blame;
+import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
+import dev.anachron.report.LongestOutage;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.VariantSummary;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
@@ -93,6 +97,7 @@ class SummariesAgreeTest {
         checkTerminal(report, page.table());
         if (generated) {
             checkAnswer(report);
+            checkSentences(report);
         }
     }
 
@@ -150,6 +155,33 @@ class SummariesAgreeTest {
         assertThat(view.charts())
                 .extracting(chart -> chart.figure().heading().title())
                 .noneMatch(title -> atLeast && title.matches("\\S+ had an outage of \\d.*"));
+    }
+
+    /** At most three sentences, of which one at most says that nothing broke, and no room is made by hiding harm. */
+    private static void checkSentences(Report report) {
+        String answer = new Answer("", Answer.of(report).parts(), "").text();
+        List<String> sentences = List.of(answer.split("(?<=\\.) ", -1));
+        assertThat(sentences).hasSizeLessThanOrEqualTo(3);
+        assertThat(sentences)
+                .filteredOn(
+                        one -> one.matches(
+                                "(?i).*(held in this run|no violation|no read was stale|no acknowledged write was lost|store was linearizable).*"))
+                .hasSizeLessThanOrEqualTo(1);
+        if (answer.matches("(?i).*no violation was found.*")) {
+            assertThat(sentences).hasSize(1);
+        }
+        Judged main = report.main();
+        VariantSummary shown = report.summary().variant(main);
+        if (shown.wrong()) {
+            assertThat(answer).containsIgnoringCase(ResultSentences.clause(main, shown.subject()));
+        } else if (LongestOutage.isLong(main) && OfferedLoad.showsOutages(main)) {
+            assertThat(answer).contains("outage");
+        }
+        Harm.besides(main, shown.subject())
+                .filter(harm -> !shown.violations().isEmpty()
+                        && (!shown.wrong() || (harm.isLasting() && !harm.isAbout(shown.subject()))))
+                .ifPresent(harm -> assertThat(answer)
+                        .containsIgnoringCase(ResultSentences.clause(main, harm.subject())));
     }
 
     private static void checkAnswer(Report report) {

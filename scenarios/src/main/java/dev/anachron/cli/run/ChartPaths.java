@@ -20,6 +20,15 @@ final class ChartPaths {
                 .toList();
     }
 
+    /** The table of steps is a picture of one variant. */
+    static Stream<String> steps(Report report, Path folder) {
+        boolean several = report.variants().size() > 1;
+        return line(
+                "Steps: ",
+                "steps",
+                several ? folder.resolve(report.main().variant().name()) : folder);
+    }
+
     /** What these pictures may show of the user's own words. */
     static String textOfUser(Report report) {
         return report.scenario().question()

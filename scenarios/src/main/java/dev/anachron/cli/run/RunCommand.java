@@ -228,6 +228,7 @@ public final class RunCommand extends Subcommand {
         } else {
             terminal().out().println("Result: " + folder);
             ChartPaths.lines(folder).forEach(terminal().out()::println);
+            ChartPaths.steps(report, folder).forEach(terminal().out()::println);
         }
         charts.tellMissing(
                 folder,
