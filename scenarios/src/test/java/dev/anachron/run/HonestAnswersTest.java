@@ -67,7 +67,7 @@ class HonestAnswersTest {
                 clients: [ { name: c1, workload: register, timeout: 5s } ]
                 """);
         assertThat(answer(quiet, "faults=[{ at: 500ms, for: 2s, pause: db }]"))
-                .startsWith("The longest outage took 2");
+                .startsWith("The store was linearizable. The longest outage took 2");
         assertThat(answer(quiet, "faults=[{ at: 500ms, for: 2s, pause: c1 }]"))
                 .startsWith("The store was linearizable.")
                 .contains("There was no outage.");

@@ -30,7 +30,7 @@ class ResultThenCauseTest {
             retry-storm         | n1 could not keep up with requests and their retries | n1 paused | were delayed
             closed-lag          | was stale, .* a copy at least 3 s old | r asked n3 | 2@1. r got
             only-a-follower     | The median write took over 1 s | may not ask the leader n1 | later, either
-            late-replay         | of reads were stale. .* only 100 ms | 100 % of reads | 74 stale reads
+            late-replay         | of reads were stale. .* had applied | 100 % of reads | 74 stale reads
             shared-round        | The median read took | took 27 ms | NextOperation
             bounded-untested    | at least 4.0 s | No read was answered after | despite
             stalled-follower    | Reads were stale by | So r got a stale read | 17 stale reads instead

@@ -170,9 +170,10 @@ class ShownCasesTest {
     }
 
     @Test
-    void anOutageLeadsTheAnswer() throws Exception {
+    void anOutageFollowsOneSentenceOfGoodNews() throws Exception {
         assertThat(Shown.ofFile("good-news-first").page().bareAnswer())
-                .startsWith("The longest outage took 3.2 s.");
+                .startsWith(
+                        "No read was stale, and no acknowledged write was lost. The longest outage took 3.2 s.");
     }
 
     @Test

@@ -24,9 +24,9 @@ class SecondRunTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        cured   | The longest outage took 2.1 s.* Held in this run: linearizability. No read was stale.
-        healthy | Held in this run: linearizability. No read was stale.* There was no outage.
-        advice  | Held in this run: linearizability. No read was stale.
+        cured   | No read was stale, and no acknowledged write was lost. The longest outage took 2.1 s.
+        healthy | No read was stale, and no acknowledged write was lost. There was no outage.
+        advice  | No read was stale, and no acknowledged write was lost.
         """)
     void goodNewsIsOnTheFirstScreenAndTheSlide(String name, String facts) throws IOException {
         ran("run", name + ".yaml", "--svg", "--charts", "why");
@@ -40,6 +40,7 @@ class SecondRunTest {
 
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        redirect.yaml          | steps    | first asked n2, which was.*behind, but n1 answered | first asked n1
         write-cost.yaml        | why      | ann writes \\d+ at n\\d in 11 ms        | 115 ms
         follower-gc.yaml       | why      | [35]\\.\\d{3} s                         | 1.01
         no-majority.yaml       | why      | leads term 1                            | as leader, waits
@@ -64,6 +65,7 @@ class SecondRunTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         advice.yaml                      | Held in this run                        | roaming
+        redirect.yaml                    | n1 answered 7. ines first asked n2, which was behind | first asked n1
         majority-quorum.yaml             | ben got no answer                       | served no
         in-flight.yaml --seed 2          | 1.000 s ann asked .*n1 got the request  | 1.100 s
         wrong-side.yaml                  | n1 was cut off from n5                  | cut off, and
@@ -90,6 +92,13 @@ class SecondRunTest {
         assertThat(text(Ran.of("check", CASES.resolve(history).toString())))
                 .contains("say --initial 0")
                 .doesNotContain("The answer fits");
+    }
+
+    @Test
+    void theTerminalNamesThePictureOfStepsIfThereIsOne() {
+        assertThat(ran("run", "redirect.yaml", "--charts", "steps").out())
+                .contains("Steps: " + out.resolve("charts").resolve("steps.png"));
+        assertThat(ran("run", "redirect.yaml", "--charts", "none").out()).doesNotContain("Steps: ");
     }
 
     @Test
