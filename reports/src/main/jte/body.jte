@@ -8,6 +8,7 @@
 @if(!page.imprint().recorded())<button type="button" class="watch take">Take over</button><a class="watch" href="#${page.shown().row().anchor()}">▶ Watch</a>@endif
 </div>
 <h1>${page.question().isEmpty() ? page.imprint().scenario() : page.question()}</h1>
+@if(!page.shownSetUp().isEmpty())<p class="set-up-line">${page.shownSetUp()}</p>@endif
 @if(page.imprint().recorded() && !page.story().isEmpty())<p class="cast">@template.prose(parts = page.storyParts())</p>@endif
 @template.reply(page = page)
 @if(page.opensWithPicture())@template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))@endif

@@ -11,6 +11,7 @@ import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.measured.MeasuredFiles;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.LessonValues;
+import dev.anachron.load.section.SetupValues;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.systems.Omissions;
 import dev.anachron.load.systems.SystemInPlace;
@@ -441,7 +442,8 @@ public final class ScenarioLoader {
                                 SystemInPlace.departures(tree, resolved.tree()),
                                 setup,
                                 content.expectations()),
-                        Omissions.dependingOnTheRun(tree)));
+                        Omissions.dependingOnTheRun(tree),
+                        SetupValues.of(tree, resolved.tree(), setup)));
                 UnaryOperator<Mapping> marked = changed && !content.captions().isEmpty()
                         ? WrittenFor.NONE::in
                         : UnaryOperator.identity();

@@ -68,7 +68,8 @@ class CatalogueTest {
                             variant.captions(),
                             variant.departures(),
                             variant.omissions(),
-                            variant.differences()));
+                            variant.differences(),
+                            variant.values()));
             Overrides only = new Overrides(List.of(), null, List.of(variant.name()));
             Loaded chosen = load(LIBRARY.find(name), only);
             // Without the other variants, a setting that only they use gets a notice.

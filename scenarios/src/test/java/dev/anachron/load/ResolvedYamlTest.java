@@ -108,7 +108,14 @@ class ResolvedYamlTest {
                             "",
                             List.of(),
                             variant.setup(),
-                            variant.expectations()));
+                            variant.expectations(),
+                            List.of(),
+                            variant.drawn(),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            variant.values()));
         }
     }
 

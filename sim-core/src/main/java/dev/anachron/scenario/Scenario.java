@@ -63,6 +63,7 @@ public record Scenario(
      *     sentences with code between backticks
      * @param omissions what it uses although that profile leaves it out, in sentences
      * @param differences what that profile leaves out and matters only in some runs
+     * @param values those that describe the set-up to a reader; none if no file describes it
      */
     public record Variant(
             String name,
@@ -75,7 +76,8 @@ public record Scenario(
             List<Caption> captions,
             List<String> departures,
             List<String> omissions,
-            List<Difference> differences) {
+            List<Difference> differences,
+            List<SetupValue> values) {
         /** A variant without differences that depend on the run. */
         public Variant(
                 String name,
@@ -99,6 +101,7 @@ public record Scenario(
                     captions,
                     departures,
                     omissions,
+                    List.of(),
                     List.of());
         }
 
@@ -169,6 +172,7 @@ public record Scenario(
             departures = List.copyOf(departures);
             omissions = List.copyOf(omissions);
             differences = List.copyOf(differences);
+            values = List.copyOf(values);
         }
 
         /** Whether an expectation is about this promise or measure. */

@@ -9,6 +9,7 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.report.SetUpLine;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -53,7 +54,8 @@ public record FigureGrid(String title, String note, List<List<Figure>> rows) {
                 .flatMap(one -> one.legend().stream())
                 .sorted(Comparator.comparing(one -> one instanceof Series.Line))
                 .forEach(one -> keys.putIfAbsent(one.name(), one));
-        double top = new SharedHeading(canvas, width).write(title, note, keys.values());
+        double top =
+                new SharedHeading(canvas, width).write(title, SetUpLine.NONE, note, keys.values());
         Figure first = grid.get(0).get(0);
         List<String> lanes = first.y() instanceof Axis.Lanes all ? all.names() : List.of();
         double left = Math.rint(Math.min(

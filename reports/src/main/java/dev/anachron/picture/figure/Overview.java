@@ -1,6 +1,7 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.report.SetUpLine;
 
 import java.util.List;
 
@@ -10,9 +11,10 @@ import java.util.List;
  * @param note what is left out; often empty
  * @param first whether nothing broke; {@code report.json} keeps this key
  */
-public record Overview(String title, String note, List<Column> columns, boolean first) {
+public record Overview(
+        String title, SetUpLine setUp, String note, List<Column> columns, boolean first) {
     /** This value is used for a run without requests, or a page of an earlier version. */
-    public static final Overview NONE = new Overview("", "", List.of(), false);
+    public static final Overview NONE = new Overview("", SetUpLine.NONE, "", List.of(), false);
 
     /** @param figures from top to bottom; their titles are their captions */
     public record Column(String name, List<Figure> figures) {
@@ -32,16 +34,17 @@ public record Overview(String title, String note, List<Column> columns, boolean 
         return new OverviewLayout(this, FigureLayout.WIDTH).drawing(source);
     }
 
-    /** Omits the title and the note, which a page has as text. */
+    /** Omits the title, the set-up and the note, which a page has as text. */
     public Overview untitled() {
-        return new Overview("", "", columns, first);
+        return new Overview("", SetUpLine.NONE, "", columns, first);
     }
 
     /** A narrow picture of each column, for a phone. */
     public List<Drawing> stacked() {
         return columns.stream()
                 .map(one -> new OverviewLayout(
-                                new Overview("", "", List.of(one), first), OverviewLayout.PHONE)
+                                new Overview("", SetUpLine.NONE, "", List.of(one), first),
+                                OverviewLayout.PHONE)
                         .drawing(""))
                 .toList();
     }

@@ -51,7 +51,7 @@ final class OverviewLayout {
     }
 
     Drawing drawing(String source) {
-        double y = heading.write(overview.title(), overview.note(), keys());
+        double y = heading.write(overview.title(), overview.setUp(), overview.note(), keys());
         y = rowHeading(0, verdicts(captions(Column::name, NAME, y + 2)));
         y += columns.stream()
                 .mapToDouble(one -> new FaultLanes(one.figures().get(0), columnWidth).height())

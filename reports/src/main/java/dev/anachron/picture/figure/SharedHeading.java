@@ -5,6 +5,7 @@ import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.report.SetUpLine;
 
 import java.util.Collection;
 import java.util.List;
@@ -13,12 +14,17 @@ import java.util.List;
 record SharedHeading(Canvas canvas, double width) {
     static final double MARGIN = 14;
     static final TextStyle BODY = TextStyle.plain(13, false);
+    private static final TextStyle SET_UP = TextStyle.muted(14);
     private static final TextStyle TITLE = TextStyle.plain(21, true);
 
     /** Returns where the heading ends. */
-    double write(String title, String note, Collection<Series> keys) {
+    double write(String title, SetUpLine setUp, String note, Collection<Series> keys) {
         double room = width - 2 * MARGIN;
-        double y = lines(note, BODY, MARGIN, lines(title, TITLE, MARGIN, 4, room), room) + 22;
+        double y = lines(title, TITLE, MARGIN, 4, room);
+        for (String line : TextWidth.lines(setUp, SET_UP, room)) {
+            y = lines(line, SET_UP, MARGIN, y + 2, room);
+        }
+        y = lines(note, BODY, MARGIN, y, room) + 22;
         double x = MARGIN;
         for (Series series : keys) {
             String name = TextWidth.cut(series.name(), BODY, width - 6 * MARGIN);

@@ -1,6 +1,7 @@
 package dev.anachron.picture.layout;
 
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.report.SetUpLine;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,12 @@ public final class TextWidth {
             rest = rest.substring(end).strip();
         }
         return lines;
+    }
+
+    /** A set-up in two lines, or in more if the pieces that must be kept need them. */
+    public static List<String> lines(SetUpLine setUp, TextStyle look, double width) {
+        String words = setUp.text(text -> lines(text, look, width, 3).size() <= 2);
+        return lines(words, look, width, Integer.MAX_VALUE);
     }
 
     /** The length of the longest beginning that fits and ends with a word. */

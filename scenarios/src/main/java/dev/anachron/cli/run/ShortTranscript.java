@@ -3,21 +3,23 @@ package dev.anachron.cli.run;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.ShortStory;
+import dev.anachron.base.ControlCharacters;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.SetUpLine;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Prints one story, all unmet expectations, the table, and the answer. */
 public final class ShortTranscript {
     private final Terminal terminal;
     private final Report report;
+    private final Answer answer;
 
     private final Layout layout;
     private final Transcript parts;
@@ -25,6 +27,7 @@ public final class ShortTranscript {
     public ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
         this.report = report;
+        this.answer = Answer.of(report);
 
         this.layout = Layout.wrapping(terminal);
         this.parts = new Transcript(terminal, layout);
@@ -32,6 +35,9 @@ public final class ShortTranscript {
 
     /** Prints everything except the answer. */
     public void print(boolean details) {
+        if (!repeatsQuestion()) {
+            printSetUp();
+        }
         if (details) {
             printDetails();
             return;
@@ -62,17 +68,29 @@ public final class ShortTranscript {
 
     /** Prints the caveats, and the answer last. */
     public void printAnswer() {
-        Answer answer = Answer.of(report);
         if (!answer.more().isEmpty()) {
             layout.line("");
             layout.line(terminal.doubtful(answer.more()));
         }
         if (!answer.belowTable().isEmpty()) {
             layout.line("");
-            Stream.of(report.scenario().question().strip())
-                    .filter(question -> !question.isEmpty())
-                    .forEach(layout::line);
+            if (repeatsQuestion()) {
+                layout.line(report.scenario().question().strip());
+                printSetUp();
+            }
             layout.line(terminal.bold(answer.belowTable().replace('\n', ' ')));
+        }
+    }
+
+    /** Whether the answer comes with its question. Otherwise the set-up follows the heading. */
+    private boolean repeatsQuestion() {
+        return !answer.belowTable().isEmpty() && !report.scenario().question().isBlank();
+    }
+
+    private void printSetUp() {
+        String line = SetUpLine.of(report).text(text -> layout.fits(text, 2));
+        if (!line.isEmpty()) {
+            layout.line(terminal.faint(ControlCharacters.escaped(line)));
         }
     }
 

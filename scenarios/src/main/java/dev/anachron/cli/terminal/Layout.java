@@ -50,6 +50,11 @@ public record Layout(PrintWriter out, int width) {
         }
     }
 
+    /** Whether a text needs at most this many lines. */
+    public boolean fits(String text, int lines) {
+        return wrapped(text, width).size() <= lines;
+    }
+
     /** Breaks a text into lines. Only a single word can be longer than the room. */
     static List<String> wrapped(String text, int room) {
         List<String> lines = new ArrayList<>();

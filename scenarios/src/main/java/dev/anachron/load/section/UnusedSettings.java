@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,7 @@ public final class UnusedSettings {
         }
     }
 
-    private static List<Mapping> maps(@Nullable Tree list) {
+    static List<Mapping> maps(@Nullable Tree list) {
         return Fields.items(list).stream()
                 .filter(Mapping.class::isInstance)
                 .map(Mapping.class::cast)
@@ -160,6 +161,15 @@ public final class UnusedSettings {
         return setting.requirements().stream().allMatch(one -> one.test().test(situation));
     }
 
+    /** Tests whether a setting as a whole can have an effect, whatever single names in its list need. */
+    static Predicate<Setting> acting(Setup setup) {
+        Situation situation = new UnusedSettings(setup, new Problems())
+                .situation(
+                        setup.cluster().protocol().settings(), setup.cluster().settings());
+        return setting -> setting.requirements().stream()
+                .allMatch(one -> !one.name().isEmpty() || one.test().test(situation));
+    }
+
     private Situation situation(List<Setting> declared, Settings values) {
         return new Situation(
                 values,
@@ -217,13 +227,19 @@ public final class UnusedSettings {
 
     // Clients
 
-    private void client(Mapping written) {
-        String name = written.value("name") instanceof Tree.Scalar text ? text.text() : null;
+    /** The client that a map describes, or the first of its group. */
+    static @Nullable ClientPlan plan(Mapping written, Setup setup) {
+        String name = Tree.textOf(written.value("name"));
         String first = written.value("count") == null ? name : name + "1";
-        ClientPlan plan = setup.clients().stream()
+        return setup.clients().stream()
                 .filter(one -> one.settings().id().name().equals(first))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private void client(Mapping written) {
+        String name = Tree.textOf(written.value("name"));
+        ClientPlan plan = plan(written, setup);
         if (plan == null) {
             return;
         }

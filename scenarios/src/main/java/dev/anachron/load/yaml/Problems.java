@@ -89,6 +89,12 @@ public final class Problems {
         }
     }
 
+    /** Whether a key is not known to be without effect. */
+    public boolean mayHaveEffect(Tree.Entry entry) {
+        WrittenKey key = new WrittenKey(entry.place(), entry.key());
+        return used.contains(key) || !unused.containsKey(key);
+    }
+
     /** Whether a key has had no effect so far. */
     public boolean hasUnusedKeys() {
         return !used.containsAll(unused.keySet());

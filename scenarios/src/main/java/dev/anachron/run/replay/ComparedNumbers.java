@@ -73,6 +73,7 @@ public final class ComparedNumbers {
                 one.captions(),
                 one.departures(),
                 one.omissions(),
-                one.differences());
+                one.differences(),
+                one.values());
     }
 }

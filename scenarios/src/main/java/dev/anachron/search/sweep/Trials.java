@@ -225,7 +225,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                     List.of(),
                     variant.departures(),
                     variant.omissions(),
-                    variant.differences());
+                    variant.differences(),
+                    variant.values());
         } catch (InvalidScenarioException e) {
             throw new IllegalStateException("what was read cannot be read again", e);
         }

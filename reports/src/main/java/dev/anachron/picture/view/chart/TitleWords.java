@@ -34,7 +34,8 @@ public final class TitleWords {
                 one.captions(),
                 one.departures(),
                 one.omissions(),
-                one.differences());
+                one.differences(),
+                one.values());
         return new Judged(
                 unnamed,
                 judged.run(),

@@ -1,0 +1,273 @@
+package dev.anachron.load.section;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.SetupValue;
+import dev.anachron.scenario.SetupValue.Rank;
+import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the values that describe a set-up to a reader, without those that cannot act in its run. */
+public final class SetupValues {
+    /** The keys outside the settings that are about the store, its regions or the clients' reads. */
+    private static final List<String> STATED = List.of(
+            "shards",
+            "routers",
+            "versions",
+            "queue",
+            "regions",
+            "between",
+            "consistency",
+            "sees",
+            "routing",
+            "guarantee",
+            "when-behind",
+            "optimistic",
+            "markers");
+
+    private static final List<String> SAID_OTHERWISE =
+            List.of("protocol", "system", "nodes", "settings", "disk", "clocks", "name");
+    private static final List<String> IN_QUORUMS =
+            List.of("replicas", "read-quorum", "write-quorum");
+    private static final int ITEMS_AT_MOST = 8;
+
+    private final Setup setup;
+    private final Settings settings;
+    private final String protocol;
+    private final Problems effects = new Problems();
+    private final List<SetupValue> values = new ArrayList<>();
+
+    private SetupValues(Setup setup) {
+        this.setup = setup;
+        this.settings = setup.cluster().settings();
+        this.protocol = setup.cluster().protocol().name();
+    }
+
+    /** @param resolved the written tree with a system's profile in place of its name */
+    public static List<SetupValue> of(Mapping written, Mapping resolved, Setup setup) {
+        SetupValues all = new SetupValues(setup);
+        UnusedSettings.find(written, setup, all.effects);
+        Mapping cluster = part(written, "cluster");
+        Mapping whole = part(resolved, "cluster");
+        all.names(Tree.textOf(cluster.value("system")));
+        all.settings(part(cluster, "settings"), part(whole, "settings"));
+        part(cluster, "disk").entries().forEach(one -> all.add(Rank.STATED, "", "disk ", one));
+        part(whole, "disk").entries().forEach(one -> all.add(Rank.DEFAULT, "", "disk ", one));
+        all.add(Rank.DEFAULT, "", "disk sync", "always");
+        part(cluster, "clocks")
+                .entries()
+                .forEach(one -> all.add(Rank.STATED, "", "clock of ", one));
+        all.others("", cluster);
+        all.others("", part(written, "network"));
+        List<Mapping> clients = UnusedSettings.maps(written.value("clients"));
+        clients.forEach(all::client);
+        return all.values;
+    }
+
+    private static Mapping part(Mapping of, String key) {
+        return Tree.mappingOf(of.value(key), of.place());
+    }
+
+    private void names(String system) {
+        String title = protocol.equals("pbft")
+                ? "PBFT"
+                : protocol.substring(0, 1).toUpperCase(Locale.ROOT) + protocol.substring(1);
+        add(Rank.NAME, "", "protocol", system.isEmpty() ? title : system + " (" + title + ")");
+        int nodes = setup.cluster().nodes().size()
+                - setup.cluster().shards().routers().size();
+        add(Rank.NAME, "", "nodes", Counts.of(nodes, "node"));
+        if (hasQuorums()) {
+            int shard = setup.cluster().shards().all().get(0).nodes().size();
+            long regional = settings.number("replicas-per-region", 0)
+                    * setup.cluster().regions().nodes().size();
+            long n = regional > 0
+                    ? regional
+                    : settings.number(
+                            "replicas", Math.min(shard, settings.number("stores", shard)));
+            add(Rank.QUORUM, "", "N", Long.toString(n));
+            add(Rank.QUORUM, "", "R", quorum(n, "read-quorum", levels(true)));
+            add(Rank.QUORUM, "", "W", quorum(n, "write-quorum", levels(false)));
+        }
+    }
+
+    private boolean hasQuorums() {
+        return protocol.equals("quorum");
+    }
+
+    /** The setting binds only requests at level strong; other levels have their own numbers. */
+    private String quorum(long n, String setting, List<String> levels) {
+        return (levels.isEmpty() ? Stream.of("strong") : levels.stream())
+                .map(level -> switch (level) {
+                    case "strong" -> Long.toString(settings.number(setting, n / 2 + 1));
+                    case "quorum" -> Long.toString(n / 2 + 1);
+                    case "all" -> Long.toString(n);
+                    case "one", "eventual" -> "1";
+                    case "two" -> "2";
+                    case "three" -> "3";
+                    default -> level;
+                })
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** The levels at which any client reads, or else writes. */
+    private List<String> levels(boolean reads) {
+        return setup.clients().stream()
+                .flatMap(plan -> Stream.concat(
+                        Stream.of(level(plan, reads)).filter(level -> sends(plan, reads)),
+                        levelsOfSteps(plan, reads).stream()))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean sends(ClientPlan plan, boolean reads) {
+        return plan.workload() != null
+                && plan.workload().settings().stream()
+                        .noneMatch(one -> one.name().equals("reads")
+                                && one.kind() == Setting.Kind.SHARE
+                                && plan.workloadSettings().share("reads") == (reads ? 0 : 1));
+    }
+
+    private static String level(ClientPlan plan, boolean reads) {
+        ClientSettings.Levels levels = plan.settings().levels();
+        return (reads ? levels.reads() : levels.writes()).text();
+    }
+
+    private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
+        return setup.script().stream()
+                .filter(step -> step.client().equals(plan.settings().id())
+                        && step.command().readsOnly() == reads)
+                .map(step ->
+                        step.level() == null ? level(plan, reads) : step.level().text())
+                .distinct()
+                .toList();
+    }
+
+    private void settings(Mapping written, Mapping resolved) {
+        List<Setting> declared = setup.cluster().protocol().settings();
+        List<Setting> acting = declared.stream()
+                .filter(UnusedSettings.acting(setup).and(Predicate.not(this::isOverruled)))
+                .toList();
+        String main = protocol.equals("raft") ? "reads" : "replication";
+        acting.stream()
+                .filter(one -> one.name().equals(main) && one.kind() == Setting.Kind.CHOICE)
+                .forEach(one -> add(Rank.MAIN, "", main, settings.choice(main)));
+        List<String> idle = declared.stream()
+                .filter(one -> !acting.contains(one))
+                .map(Setting::name)
+                .toList();
+        for (Mapping from : List.of(written, resolved)) {
+            from.entries().stream()
+                    .filter(one -> !idle.contains(one.key()))
+                    .forEach(one -> add(from == written ? Rank.STATED : Rank.DEFAULT, "", "", one));
+        }
+        for (Setting one : acting) {
+            String usual = one.kind() == Setting.Kind.NAMES ? "none" : one.fallback();
+            add(Rank.DEFAULT, "", one.name(), usual.replace("..", "–"));
+        }
+    }
+
+    /** Whether something else decides in place of a setting whose requirements are met. */
+    private boolean isOverruled(Setting setting) {
+        if (hasQuorums()) {
+            return IN_QUORUMS.contains(setting.name())
+                    || (setting.name().equals("order")
+                            && settings.choice("order").equals("clock")
+                            && !settings.choice("versions").equals("last-write-wins"));
+        }
+        return setting.name().equals("reads") && readsOtherwise();
+    }
+
+    /** Whether Raft's clients read, but never at the level to which its setting 'reads' applies. */
+    private boolean readsOtherwise() {
+        List<String> levels = protocol.equals("raft") ? levels(true) : List.of();
+        return !levels.isEmpty() && !levels.contains("strong");
+    }
+
+    private void others(String client, Mapping written) {
+        for (Entry one : written.entries()) {
+            if (!SAID_OTHERWISE.contains(one.key())) {
+                add(STATED.contains(one.key()) ? Rank.STATED : Rank.BACKGROUND, client, "", one);
+            }
+        }
+    }
+
+    private void client(Mapping written) {
+        String name = Tree.textOf(written.value("name"));
+        ClientPlan plan = UnusedSettings.plan(written, setup);
+        if (plan == null) {
+            return;
+        }
+        boolean usesLevel = plan.workload() != null
+                || setup.script().stream()
+                        .anyMatch(step ->
+                                step.client().equals(plan.settings().id()) && step.level() == null);
+        others(name, usesLevel ? written : written.without("consistency"));
+        for (boolean reads : List.of(true, false)) {
+            List<String> levels = levelsOfSteps(plan, reads);
+            boolean own = !levels.equals(List.of(level(plan, reads)));
+            add(
+                    own ? Rank.STATED : Rank.DEFAULT,
+                    name,
+                    (reads ? "reads" : "writes") + " at level",
+                    String.join(", then ", levels));
+        }
+        if (usesLevel) {
+            // A system's own level is the only thing that says how its clients read.
+            boolean tells = sends(plan, true) && readsOtherwise();
+            add(tells ? Rank.STATED : Rank.DEFAULT, name, "consistency", level(plan, true));
+        }
+        add(Rank.DEFAULT, name, "sees", "all");
+        add(Rank.DEFAULT, name, "routing", plan.settings().policy().name());
+        add(Rank.DEFAULT, name, "guarantee", Spelling.of(plan.settings().rules().guarantee()));
+    }
+
+    private void add(Rank rank, String client, String prefix, Entry entry) {
+        if (effects.mayHaveEffect(entry)) {
+            add(rank, client, prefix + entry.key(), text(entry.value(), false));
+        }
+    }
+
+    /** The first value for a key counts, so defaults come last. */
+    private void add(Rank rank, String client, String key, String text) {
+        SetupValue value = new SetupValue(rank, client, key, text);
+        if (!text.isEmpty() && values.stream().noneMatch(value::isLike)) {
+            values.add(value);
+        }
+    }
+
+    private String text(@Nullable Tree tree, boolean inner) {
+        if (tree instanceof Tree.Scalar) {
+            return Tree.textOf(tree).replace("..", "–");
+        }
+        List<String> parts = Stream.concat(
+                        Tree.entriesOf(tree).stream()
+                                .map(one -> (one.key() + " " + text(one.value(), true)).strip()),
+                        Fields.items(tree instanceof Tree.Items ? tree : null).stream()
+                                .filter(one -> effects.mayHaveEffect(
+                                        new Entry(one.place(), Tree.textOf(one), one)))
+                                .map(one -> text(one, true)))
+                .toList();
+        String all = parts.size() > ITEMS_AT_MOST
+                ? Enumerations.first(ITEMS_AT_MOST, parts)
+                : String.join(", ", parts);
+        return inner && parts.size() > 1 ? "(" + all + ")" : all;
+    }
+}

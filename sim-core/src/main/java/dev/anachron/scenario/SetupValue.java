@@ -1,0 +1,29 @@
+package dev.anachron.scenario;
+
+/**
+ * A value of a set-up that can act in its run, in the words of the scenario's file.
+ *
+ * @param client the client or group that has it; empty for all others
+ */
+public record SetupValue(Rank rank, String client, String key, String value) {
+    /** Decides when and how a reader sees it. */
+    public enum Rank {
+        /** The protocol or the number of nodes: always, and without its key. */
+        NAME,
+        /** N, R or W: always. */
+        QUORUM,
+        /** The main setting of a protocol: always. */
+        MAIN,
+        /** The file states it about the store, its disks, clocks and regions, or the clients' reads. */
+        STATED,
+        /** The file states it about the load or the network: only if variants differ in it. */
+        BACKGROUND,
+        /** The file does not state it: only if another variant states something else. */
+        DEFAULT
+    }
+
+    /** Whether both are values of the same thing. */
+    public boolean isLike(SetupValue other) {
+        return client.equals(other.client) && key.equals(other.key);
+    }
+}
