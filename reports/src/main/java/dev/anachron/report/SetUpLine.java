@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.SetupValue;
 import dev.anachron.scenario.SetupValue.Rank;
 
@@ -8,17 +9,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The line under a question that says what was set up: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy". */
-public record SetUpLine(List<Piece> pieces) {
+/**
+ * The line under a question that says what was set up: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy".
+ *
+ * @param variant the name that it begins with; often empty
+ * @param differing those of the values in which another variant differs
+ */
+public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue> differing) {
     /** This value is used for a recorded history, or a page of an earlier version. */
-    public static final SetUpLine NONE = new SetUpLine(List.of());
-
-    /** @param kept whether it stays if the line is too long */
-    public record Piece(String text, boolean kept) {}
+    public static final SetUpLine NONE = new SetUpLine("", List.of(), List.of());
 
     /** The lines of a page, in the order of its variants. */
     public record OfVariants(List<SetUpLine> all) {
@@ -33,13 +36,16 @@ public record SetUpLine(List<Piece> pieces) {
     /** The set-up of one of these variants. */
     public static SetUpLine of(Judged one, List<Judged> all) {
         List<SetupValue> differing = all.stream()
-                .filter(other -> other != one)
                 .flatMap(other -> differing(one.variant(), other.variant()))
+                .filter(value -> value.rank() != Rank.ABSENT)
+                .distinct()
                 .toList();
-        return worded(
+        return new SetUpLine(
+                "",
                 one.variant().values().stream()
-                        .filter(value -> isUsual(value) || differing.contains(value)),
-                value -> value.rank().compareTo(Rank.MAIN) <= 0 || differing.contains(value));
+                        .filter(value -> isUsual(value) || differing.contains(value))
+                        .toList(),
+                differing);
     }
 
     /** The set-up of the variant that the answer is about, with its name if there are others. */
@@ -50,33 +56,37 @@ public record SetUpLine(List<Piece> pieces) {
 
     /** What two variants share. */
     public static SetUpLine common(Judged a, Judged b) {
-        return worded(
-                a.variant().values().stream()
-                        .filter(value -> b.variant().values().stream()
-                                .anyMatch(other -> isSame(value, other)
-                                        && (isUsual(value) || isUsual(other)))),
-                value -> value.rank().compareTo(Rank.MAIN) <= 0);
+        List<SetupValue> shared = a.variant().values().stream()
+                .filter(value -> b.variant().values().stream()
+                        .anyMatch(other ->
+                                isSame(value, other) && (isUsual(value) || isUsual(other))))
+                .toList();
+        return new SetUpLine("", shared, List.of());
     }
 
     /** What one variant has in place of the other's values; its name if only faults, script or the like differ. */
     public static SetUpLine difference(Judged one, Judged other) {
-        List<SetupValue> own = differing(one.variant(), other.variant()).toList();
-        Stream<SetupValue> unset = differing(other.variant(), one.variant())
-                .map(value -> new SetupValue(Rank.STATED, value.client(), value.key(), "not set"));
-        SetUpLine line = worded(own.isEmpty() ? unset : own.stream(), value -> true);
-        boolean spared = one.variant().setup().faults().isEmpty()
-                && !other.variant().setup().faults().isEmpty();
-        String otherwise = spared ? "no faults" : "variant ‘" + one.variant().name() + "’";
-        return line.pieces.isEmpty() ? new SetUpLine(List.of(new Piece(otherwise, true))) : line;
+        Variant own = one.variant();
+        Setup its = other.variant().setup();
+        List<SetupValue> found = differing(own, other.variant()).toList();
+        // With another script, a value may be missing only because no step needs it.
+        if (found.isEmpty() && own.setup().script().equals(its.script())) {
+            found = differing(other.variant(), own)
+                    .map(value ->
+                            new SetupValue(Rank.STATED, value.party(), value.key(), "default"))
+                    .toList();
+        }
+        if (found.isEmpty()) {
+            boolean spared = own.setup().faults().isEmpty() && !its.faults().isEmpty();
+            String name = spared ? "no faults" : "variant ‘" + own.name() + "’";
+            found = List.of(new SetupValue(Rank.NAME, "", "variant", name));
+        }
+        return new SetUpLine("", found, found);
     }
 
     /** This line after the name of its variant, for a place that shows others, too. */
-    public SetUpLine named(String variant) {
-        List<Piece> all = new ArrayList<>(pieces);
-        if (!all.isEmpty()) {
-            all.set(0, new Piece("Variant ‘" + variant + "’: " + all.get(0).text, true));
-        }
-        return new SetUpLine(all);
+    public SetUpLine named(String name) {
+        return values.isEmpty() ? this : new SetUpLine(name, values, differing);
     }
 
     /** The whole line. */
@@ -84,25 +94,39 @@ public record SetUpLine(List<Piece> pieces) {
         return text(whole -> true);
     }
 
-    /** The line without as many of its last pieces as must go for it to fit. Those that are kept stay even then. */
+    /**
+     * The line, shortened from its end until it fits. First go the values that all variants share, then load and
+     * defaults. The main values, and stated ones in which variants differ, stay even if the line is then too long.
+     */
     public String text(Predicate<String> fits) {
-        List<Piece> left = new ArrayList<>(pieces);
-        for (int i = left.size() - 1; i >= 0 && !fits.test(joined(left)); i--) {
-            if (!left.get(i).kept) {
-                left.remove(i);
+        List<SetupValue> left = new ArrayList<>(values);
+        List<Predicate<SetupValue>> dispensable = List.of(
+                value -> value.rank().compareTo(Rank.MAIN) > 0 && !differing.contains(value),
+                value -> value.rank() == Rank.BACKGROUND,
+                value -> value.rank() == Rank.DEFAULT);
+        for (Predicate<SetupValue> mayGo : dispensable) {
+            for (int i = left.size() - 1; i >= 0 && !fits.test(joined(left)); i--) {
+                if (mayGo.test(left.get(i))) {
+                    left.remove(i);
+                }
             }
         }
         return joined(left);
     }
 
-    private String joined(List<Piece> left) {
-        int cut = pieces.size() - left.size();
-        return left.stream().map(Piece::text).collect(Collectors.joining(" · "))
+    private String joined(List<SetupValue> left) {
+        int cut = values.size() - left.size();
+        return (variant.isEmpty() ? "" : "‘" + variant + "’: ")
+                + String.join(" · ", pieces(left))
                 + (cut == 0 ? "" : " · and " + cut + " more");
     }
 
     private static boolean isUsual(SetupValue value) {
         return value.rank().compareTo(Rank.STATED) <= 0;
+    }
+
+    private static boolean isWritten(SetupValue value) {
+        return value.rank().compareTo(Rank.BACKGROUND) <= 0;
     }
 
     private static boolean isSame(SetupValue one, SetupValue other) {
@@ -114,37 +138,29 @@ public record SetUpLine(List<Piece> pieces) {
                 .filter(value -> other.values().stream()
                         .filter(value::isLike)
                         .findFirst()
-                        .map(its -> !isSame(value, its)
-                                && (value.rank() != Rank.DEFAULT || its.rank() != Rank.DEFAULT))
+                        .map(its -> !isSame(value, its) && (isWritten(value) || isWritten(its)))
                         // The load of a client that only one variant has would bury the rest.
                         .orElseGet(() -> isUsual(value)
                                 || (value.rank() == Rank.BACKGROUND
                                         && other.values().stream()
                                                 .anyMatch(its ->
-                                                        its.client().equals(value.client())))));
+                                                        its.party().equals(value.party())))));
     }
 
-    /** N, R and W share a piece, as do the values of a client, and clients with the same values. */
-    private static SetUpLine worded(Stream<SetupValue> values, Predicate<SetupValue> kept) {
-        record Group(Rank rank, String client, String key, boolean kept) {}
+    /** N, R and W share a piece, as do the values of a party, and parties with the same values. */
+    private static List<String> pieces(List<SetupValue> values) {
+        record Group(String party, String key) {}
+        BinaryOperator<String> both = (before, next) -> before + ", " + next;
         Map<Group, String> groups = new LinkedHashMap<>();
-        values.forEach(value -> groups.merge(
-                value.client().isEmpty()
-                        ? new Group(
-                                value.rank(),
-                                "",
-                                value.rank() == Rank.QUORUM ? "" : value.key(),
-                                kept.test(value))
-                        : new Group(Rank.STATED, value.client(), "", kept.test(value)),
-                words(value),
-                (before, next) -> before + ", " + next));
-        Map<Piece, String> clients = new LinkedHashMap<>();
-        groups.forEach((group, text) -> clients.merge(
-                new Piece(text, group.kept), group.client, (before, next) -> before + ", " + next));
-        List<Piece> pieces = new ArrayList<>();
-        clients.forEach((piece, names) -> pieces.add(
-                names.isEmpty() ? piece : new Piece(names + ": " + piece.text, piece.kept)));
-        return new SetUpLine(pieces);
+        for (SetupValue value : values) {
+            boolean alone = value.party().isEmpty() && value.rank() != Rank.QUORUM;
+            groups.merge(new Group(value.party(), alone ? value.key() : ""), words(value), both);
+        }
+        Map<String, String> parties = new LinkedHashMap<>();
+        groups.forEach((group, text) -> parties.merge(text, group.party, both));
+        return parties.entrySet().stream()
+                .map(one -> (one.getValue().isEmpty() ? "" : one.getValue() + ": ") + one.getKey())
+                .toList();
     }
 
     private static String words(SetupValue value) {
@@ -154,7 +170,7 @@ public record SetUpLine(List<Piece> pieces) {
             default ->
                 value.value().equals("true")
                         ? value.key()
-                        : value.key() + (value.client().isEmpty() ? ": " : " ") + value.value();
+                        : value.key() + (value.party().isEmpty() ? ": " : " ") + value.value();
         };
     }
 }

@@ -3,9 +3,9 @@ package dev.anachron.scenario;
 /**
  * A value of a set-up that can act in its run, in the words of the scenario's file.
  *
- * @param client the client or group that has it; empty for all others
+ * @param party the client, group or node that has it; empty for the whole cluster
  */
-public record SetupValue(Rank rank, String client, String key, String value) {
+public record SetupValue(Rank rank, String party, String key, String value) {
     /** Decides when and how a reader sees it. */
     public enum Rank {
         /** The protocol or the number of nodes: always, and without its key. */
@@ -19,11 +19,13 @@ public record SetupValue(Rank rank, String client, String key, String value) {
         /** The file states it about the load or the network: only if variants differ in it. */
         BACKGROUND,
         /** The file does not state it: only if another variant states something else. */
-        DEFAULT
+        DEFAULT,
+        /** An empty list, as of bugs: only beside a variant that has some. */
+        ABSENT
     }
 
     /** Whether both are values of the same thing. */
     public boolean isLike(SetupValue other) {
-        return client.equals(other.client) && key.equals(other.key);
+        return party.equals(other.party) && key.equals(other.key);
     }
 }

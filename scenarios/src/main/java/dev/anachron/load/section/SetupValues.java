@@ -10,6 +10,7 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.scenario.SetupValue;
 import dev.anachron.scenario.SetupValue.Rank;
 import dev.anachron.spi.Setting;
@@ -33,7 +34,6 @@ public final class SetupValues {
             "queue",
             "regions",
             "between",
-            "consistency",
             "sees",
             "routing",
             "guarantee",
@@ -70,9 +70,10 @@ public final class SetupValues {
         part(cluster, "disk").entries().forEach(one -> all.add(Rank.STATED, "", "disk ", one));
         part(whole, "disk").entries().forEach(one -> all.add(Rank.DEFAULT, "", "disk ", one));
         all.add(Rank.DEFAULT, "", "disk sync", "always");
-        part(cluster, "clocks")
-                .entries()
-                .forEach(one -> all.add(Rank.STATED, "", "clock of ", one));
+        for (Entry one : part(cluster, "clocks").entries()) {
+            String node = one.key().equals("all") ? "all nodes" : one.key();
+            all.add(Rank.STATED, node, "clock", all.text(one.value(), false));
+        }
         all.others("", cluster);
         all.others("", part(written, "network"));
         List<Mapping> clients = UnusedSettings.maps(written.value("clients"));
@@ -115,7 +116,7 @@ public final class SetupValues {
         return (levels.isEmpty() ? Stream.of("strong") : levels.stream())
                 .map(level -> switch (level) {
                     case "strong" -> Long.toString(settings.number(setting, n / 2 + 1));
-                    case "quorum" -> Long.toString(n / 2 + 1);
+                    case "quorum", "serial" -> Long.toString(n / 2 + 1);
                     case "all" -> Long.toString(n);
                     case "one", "eventual" -> "1";
                     case "two" -> "2";
@@ -150,10 +151,15 @@ public final class SetupValues {
         return (reads ? levels.reads() : levels.writes()).text();
     }
 
-    private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
+    private List<ScriptStep> steps(ClientPlan plan) {
         return setup.script().stream()
-                .filter(step -> step.client().equals(plan.settings().id())
-                        && step.command().readsOnly() == reads)
+                .filter(step -> step.client().equals(plan.settings().id()))
+                .toList();
+    }
+
+    private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
+        return steps(plan).stream()
+                .filter(step -> step.command().readsOnly() == reads)
                 .map(step ->
                         step.level() == null ? level(plan, reads) : step.level().text())
                 .distinct()
@@ -179,8 +185,10 @@ public final class SetupValues {
                     .forEach(one -> add(from == written ? Rank.STATED : Rank.DEFAULT, "", "", one));
         }
         for (Setting one : acting) {
-            String usual = one.kind() == Setting.Kind.NAMES ? "none" : one.fallback();
-            add(Rank.DEFAULT, "", one.name(), usual.replace("..", "–"));
+            add(Rank.DEFAULT, "", one.name(), one.fallback().replace("..", "–"));
+            if (one.kind() == Setting.Kind.NAMES) {
+                add(Rank.ABSENT, "", one.name(), "none");
+            }
         }
     }
 
@@ -201,10 +209,10 @@ public final class SetupValues {
         return !levels.isEmpty() && !levels.contains("strong");
     }
 
-    private void others(String client, Mapping written) {
+    private void others(String party, Mapping written) {
         for (Entry one : written.entries()) {
             if (!SAID_OTHERWISE.contains(one.key())) {
-                add(STATED.contains(one.key()) ? Rank.STATED : Rank.BACKGROUND, client, "", one);
+                add(STATED.contains(one.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", one);
             }
         }
     }
@@ -215,39 +223,51 @@ public final class SetupValues {
         if (plan == null) {
             return;
         }
-        boolean usesLevel = plan.workload() != null
-                || setup.script().stream()
-                        .anyMatch(step ->
-                                step.client().equals(plan.settings().id()) && step.level() == null);
-        others(name, usesLevel ? written : written.without("consistency"));
+        List<ScriptStep> steps = steps(plan);
+        if (plan.workload() == null && steps.isEmpty() && written.value("count") == null) {
+            return;
+        }
+        // Without Raft's kind of read, the clients' levels take its place.
+        Rank ofLevel = readsOtherwise() ? Rank.MAIN : Rank.STATED;
+        boolean readsByLevel = sends(plan, true)
+                || steps.stream()
+                        .anyMatch(step -> step.level() == null && step.command().readsOnly());
+        Tree level = written.value("consistency");
+        if (level != null
+                && (plan.workload() != null
+                        || steps.stream().anyMatch(step -> step.level() == null))) {
+            add(readsByLevel ? ofLevel : Rank.STATED, name, "consistency", text(level, false));
+        } else if (readsByLevel) {
+            add(
+                    ofLevel == Rank.MAIN ? ofLevel : Rank.DEFAULT,
+                    name,
+                    "consistency",
+                    level(plan, true));
+        }
+        others(name, written.without("consistency"));
         for (boolean reads : List.of(true, false)) {
             List<String> levels = levelsOfSteps(plan, reads);
-            boolean own = !levels.equals(List.of(level(plan, reads)));
+            Rank own = reads ? ofLevel : Rank.STATED;
             add(
-                    own ? Rank.STATED : Rank.DEFAULT,
+                    levels.equals(List.of(level(plan, reads))) ? Rank.DEFAULT : own,
                     name,
                     (reads ? "reads" : "writes") + " at level",
-                    String.join(", then ", levels));
-        }
-        if (usesLevel) {
-            // A system's own level is the only thing that says how its clients read.
-            boolean tells = sends(plan, true) && readsOtherwise();
-            add(tells ? Rank.STATED : Rank.DEFAULT, name, "consistency", level(plan, true));
+                    String.join(" and ", levels));
         }
         add(Rank.DEFAULT, name, "sees", "all");
         add(Rank.DEFAULT, name, "routing", plan.settings().policy().name());
         add(Rank.DEFAULT, name, "guarantee", Spelling.of(plan.settings().rules().guarantee()));
     }
 
-    private void add(Rank rank, String client, String prefix, Entry entry) {
+    private void add(Rank rank, String party, String prefix, Entry entry) {
         if (effects.mayHaveEffect(entry)) {
-            add(rank, client, prefix + entry.key(), text(entry.value(), false));
+            add(rank, party, prefix + entry.key(), text(entry.value(), false));
         }
     }
 
     /** The first value for a key counts, so defaults come last. */
-    private void add(Rank rank, String client, String key, String text) {
-        SetupValue value = new SetupValue(rank, client, key, text);
+    private void add(Rank rank, String party, String key, String text) {
+        SetupValue value = new SetupValue(rank, party, key, text);
         if (!text.isEmpty() && values.stream().noneMatch(value::isLike)) {
             values.add(value);
         }

@@ -1,0 +1,125 @@
+package dev.anachron.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.page.FirstPicture;
+import dev.anachron.page.PageView;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.view.Slide;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.report.SetUpLine;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The line under the question says what was set up, and nothing that cannot act. */
+class SetUpLineTest {
+    private static final String RAFT = """
+            question: Is the read fresh?
+            duration: 1s
+            cluster: { protocol: raft, nodes: 3, settings: { heartbeat: 40ms, election-timeout: 200ms..300ms } }
+            clients: [{ name: c }]
+            script:
+              - { at: 600ms, client: c, write: { x: 1 } }
+              - { at: 800ms, client: c, read: x }
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            protocol: quorum, nodes: 5, settings: { replicas: 3, sloppy: true } | | Quorum · 5 nodes · N=3, R=2, W=2 · sloppy
+            protocol: quorum, nodes: 3, settings: { read-quorum: 3 } | consistency: { reads: one } | Quorum · 3 nodes · N=3, R=1, W=2 · c: consistency reads one
+            protocol: quorum, nodes: 3, settings: { order: clock, versions: dotted, handoff: 1s } | | Quorum · 3 nodes · N=3, R=2, W=2 · versions: dotted
+            protocol: raft, nodes: 3, settings: { bugs: [] } | | Raft · 3 nodes · reads: read-index
+            protocol: raft, nodes: 3, settings: { reads: read-index } | consistency: eventual | Raft · 3 nodes · c: consistency eventual
+            protocol: raft, nodes: 3 | sees: [n1], routing: sticky | Raft · 3 nodes · reads: read-index · c: sees n1
+            protocol: primary-backup, nodes: 2, disk: { sync: 1s, write: 1ms } | | Primary-backup · 2 nodes · replication: async · disk sync: 1s
+            system: etcd, nodes: 3, clocks: { n1: { drift: 1% } } | | etcd (Raft) · 3 nodes · reads: read-index · n1: clock drift 1%
+            """)
+    void itHasWhatCanAct(String cluster, String client, String line) throws Exception {
+        Report report = report("duration: 1s\ncluster: { " + cluster
+                + " }\nclients: [{ name: c, workload: register"
+                + (client == null ? "" : ", " + client) + " }]");
+        assertThat(SetUpLine.of(report).text()).isEqualTo(line);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cluster.settings.reads: local | reads: read-index | reads: local
+            cluster.settings.bugs: [forget-vote, commit-old-term] | bugs: none | bugs: forget-vote, commit-old-term
+            cluster.disk.sync: 1s | disk sync: always | disk sync: 1s
+            clients.c.routing: sticky | c: routing leader | c: routing sticky
+            clients.c.retry: 300ms | c: retry default | c: retry 300ms
+            faults: [{ at: 700ms, crash: n1 }] | no faults | variant ‘other’
+            """)
+    void aDifferenceIsNeverEmpty(String change, String base, String other) throws Exception {
+        List<Judged> both =
+                report(RAFT + "variants: { other: { " + change + " } }").variants();
+        assertThat(SetUpLine.difference(both.get(0), both.get(1)).text()).isEqualTo(base);
+        assertThat(SetUpLine.difference(both.get(1), both.get(0)).text()).isEqualTo(other);
+        assertThat(SetUpLine.common(both.get(0), both.get(1)).text())
+                .contains("Raft · 3 nodes", "heartbeat: 40ms")
+                .doesNotContain(base, other);
+        assertThat(SetUpLine.of(both.get(0), both).text()).doesNotContain("bugs");
+    }
+
+    @Test
+    void whatDiffersIsNotCut() throws Exception {
+        List<Judged> both = report(RAFT + "variants: { other: { clients.c.routing: sticky } }")
+                .variants();
+        assertThat(SetUpLine.of(both.get(1), both).text(text -> text.length() <= 70))
+                .isEqualTo("Raft · 3 nodes · reads: read-index · c: routing sticky · and 2 more");
+    }
+
+    @Test
+    @Tag("slow")
+    void eachSlideHasTheSetUpOfItsVariant() throws Exception {
+        PageView page = PageView.of(
+                report(RAFT + "variants: { other: { cluster.settings.reads: local } }"));
+        Slide steps = FirstPicture.steps(page, page.variants().get(1));
+        assertThat(words(steps.drawing())).contains("reads: local");
+        assertThat(words(FirstPicture.slide(page).drawing())).contains("reads: read-index");
+        assertThat(words(page.overview().drawing(""))).contains("‘base’: Raft · 3 nodes");
+    }
+
+    @Test
+    @Tag("slow")
+    void terminalAndPageHaveItUnderTheQuestion(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("fresh.yaml"), RAFT);
+        Path out = folder.resolve("out");
+        assertThat(Ran.of("run", file.toString(), "--out", out.toString(), "--charts", "why")
+                        .unwrapped())
+                .contains("Is the read fresh? Raft · 3 nodes · reads: read-index");
+        assertThat(Files.readString(out.resolve("report.html")))
+                .containsPattern("fresh\\?</h1>\\s*<p class=\"set-up-line\">Raft · 3 nodes");
+    }
+
+    private static String words(Drawing drawing) {
+        return drawing.texts().toString();
+    }
+
+    private static Report report(String yaml) throws Exception {
+        Scenario scenario =
+                ScenarioLoader.load(new Source("test", yaml), Overrides.NONE).scenario();
+        return new Report(
+                scenario,
+                1,
+                "",
+                "",
+                Judgement.check(Runs.simulate(scenario, Simulation::run, Progress.NONE)));
+    }
+}
