@@ -3,11 +3,13 @@ package dev.anachron.report;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Violation;
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.history.Operation;
+import dev.anachron.report.Judged.Finding;
 import dev.anachron.trace.Span;
 import java.util.Comparator;
 import java.util.List;
@@ -120,6 +122,20 @@ public final class ShownRequests {
                         .thenComparing(one -> around(one, faults) == 0)
                         .thenComparing(one -> distanceToFirstFault(one, faults))
                         .thenComparing(Operation::id));
+    }
+
+    /** The request that waited longest during the outage or slow answer of a finding; empty for other findings. */
+    public static Optional<Operation> waiting(Judged judged, Finding finding) {
+        if (!(judged.violation(finding) instanceof Violation.Outage wait)) {
+            return Optional.empty();
+        }
+        return judged.run().history().operations().stream()
+                .filter(one -> one.client().owner().equals(wait.client().owner()))
+                .filter(one ->
+                        wait.time().overlapNanos(one.invokedNanos(), one.returnedNanos()) > 0)
+                .max(Comparator.comparingLong((Operation one) ->
+                                wait.time().overlapNanos(one.invokedNanos(), one.returnedNanos()))
+                        .thenComparingLong(one -> -one.latencyNanos()));
     }
 
     /** The first final read; or else the last read, if it began after every fault had begun. */

@@ -65,8 +65,8 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
         Predicate<Arrow> mayBelong = one -> isBetweenNodes(one)
                 || ((one.sent().from().equals(client) || one.sent().to().equals(client))
                         && serial(one.message()).orElse(name.serial()) == name.serial());
-        Predicate<Arrow> belongs =
-                mayBelong.and(one -> names(one).isEmpty() || names(one).contains(name));
+        Predicate<Arrow> belongs = mayBelong.and(
+                one -> names(one).isEmpty() || names(one).contains(name) || followsRequest(one));
         List<Arrow> chain = chain(log.completions.getOrDefault(request.id(), 0), cause, mayBelong);
         List<Arrow> seeds = new ArrayList<>(chain);
         meanwhile.stream()
@@ -196,6 +196,12 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
                 .anyMatch(event -> event instanceof Noted noted
                         && noted.fact() instanceof Fact.Stored stored
                         && stored.version().equals(version));
+    }
+
+    /** A message that a request caused may carry the entries of earlier ones, too. */
+    private boolean followsRequest(Arrow arrow) {
+        Arrow cause = log.handledAs(arrow.sent().cause());
+        return cause != null && cause.message() instanceof Request;
     }
 
     private boolean isBetweenNodes(Arrow arrow) {

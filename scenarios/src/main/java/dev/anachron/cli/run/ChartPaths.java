@@ -9,14 +9,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the two pictures that most users look for among the files of a result. */
+/** Names the pictures that most users look for among the files of a result. */
 final class ChartPaths {
     private static final int COMMANDS_AT_MOST = 200;
 
     private ChartPaths() {}
 
     static List<String> lines(Path folder) {
-        return Stream.concat(line("Overview: ", "overview", folder), line("Slide: ", "why", folder))
+        return Stream.of(
+                        line("Overview: ", "overview", folder),
+                        line("Slide: ", "why", folder),
+                        line("Failure and cure: ", "side-by-side", folder))
+                .flatMap(some -> some)
                 .toList();
     }
 
