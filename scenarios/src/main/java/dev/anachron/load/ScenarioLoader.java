@@ -443,7 +443,7 @@ public final class ScenarioLoader {
                                 setup,
                                 content.expectations()),
                         Omissions.dependingOnTheRun(tree),
-                        SetupValues.of(tree, resolved.tree(), setup)));
+                        own.isEmpty() ? SetupValues.of(tree, resolved.tree(), setup) : List.of()));
                 UnaryOperator<Mapping> marked = changed && !content.captions().isEmpty()
                         ? WrittenFor.NONE::in
                         : UnaryOperator.identity();

@@ -36,7 +36,8 @@ class SetUpLineTest {
             clients: [{ name: c }]
             script:
               - { at: 600ms, client: c, write: { x: 1 } }
-              - { at: 800ms, client: c, read: x }
+              - { at: 800ms, client: c, read: x, note: The read. }
+              - { at: 900ms, client: c, read: x }
             """;
 
     @ParameterizedTest
@@ -62,7 +63,7 @@ class SetUpLineTest {
             cluster.settings.reads: local | reads: read-index | reads: local
             cluster.settings.bugs: [forget-vote, commit-old-term] | bugs: none | bugs: forget-vote, commit-old-term
             cluster.disk.sync: 1s | disk sync: always | disk sync: 1s
-            clients.c.routing: sticky | c: routing leader | c: routing sticky
+            clients.c.routing: sticky | c: routing nearest | c: routing sticky
             clients.c.retry: 300ms | c: retry default | c: retry 300ms
             faults: [{ at: 700ms, crash: n1 }] | no faults | variant ‘other’
             """)

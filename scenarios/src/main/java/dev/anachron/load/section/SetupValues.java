@@ -62,7 +62,7 @@ public final class SetupValues {
     /** @param resolved the written tree with a system's profile in place of its name */
     public static List<SetupValue> of(Mapping written, Mapping resolved, Setup setup) {
         SetupValues all = new SetupValues(setup);
-        UnusedSettings.find(written, setup, all.effects);
+        UnusedSettings.find(written.without("faults"), setup, all.effects);
         Mapping cluster = part(written, "cluster");
         Mapping whole = part(resolved, "cluster");
         all.names(Tree.textOf(cluster.value("system")));
