@@ -1,5 +1,6 @@
 package dev.anachron.summary;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
@@ -7,10 +8,6 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.page.FirstPicture;
-import dev.anachron.page.PageView;
-import dev.anachron.picture.model.Drawing;
-import dev.anachron.picture.view.Slide;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
@@ -36,8 +33,7 @@ class SetUpLineTest {
             clients: [{ name: c }]
             script:
               - { at: 600ms, client: c, write: { x: 1 } }
-              - { at: 800ms, client: c, read: x, note: The read. }
-              - { at: 900ms, client: c, read: x }
+              - { at: 800ms, client: c, read: x }
             """;
 
     @ParameterizedTest
@@ -88,13 +84,24 @@ class SetUpLineTest {
 
     @Test
     @Tag("slow")
-    void eachSlideHasTheSetUpOfItsVariant() throws Exception {
-        PageView page = PageView.of(
-                report(RAFT + "variants: { other: { cluster.settings.reads: local } }"));
-        Slide steps = FirstPicture.steps(page, page.variants().get(1));
-        assertThat(words(steps.drawing())).contains("reads: local");
-        assertThat(words(FirstPicture.slide(page).drawing())).contains("reads: read-index");
-        assertThat(words(page.overview().drawing(""))).contains("‘base’: Raft · 3 nodes");
+    void eachPictureHasTheSetUpOfItsVariant(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("fresh.yaml"),
+                RAFT + "variants: { other: { cluster.settings.reads: local } }");
+        Path out = folder.resolve("out");
+        Ran.of(
+                "run",
+                file.toString(),
+                "--out",
+                out.toString(),
+                "--charts",
+                "why,steps,overview",
+                "--svg");
+        assertThat(out.resolve("other/charts/steps.svg")).content(UTF_8).contains("reads: local");
+        assertThat(out.resolve("charts/why.svg")).content(UTF_8).contains("reads: read-index");
+        assertThat(out.resolve("charts/overview.svg"))
+                .content(UTF_8)
+                .contains("‘base’: Raft · 3 nodes");
     }
 
     @Test
@@ -107,10 +114,6 @@ class SetUpLineTest {
                 .contains("Is the read fresh? Raft · 3 nodes · reads: read-index");
         assertThat(Files.readString(out.resolve("report.html")))
                 .containsPattern("fresh\\?</h1>\\s*<p class=\"set-up-line\">Raft · 3 nodes");
-    }
-
-    private static String words(Drawing drawing) {
-        return drawing.texts().toString();
     }
 
     private static Report report(String yaml) throws Exception {

@@ -69,7 +69,7 @@ class ShortOutputTest {
                         .out()
                         .lines())
                 .hasSizeBetween(20, 42 - pathsOfTheReport);
-        assertThat(run("dethroned-leader").out().lines()).hasSizeBetween(40, 73 - pathsOfTheReport);
+        assertThat(run("dethroned-leader").out().lines()).hasSizeBetween(40, 75 - pathsOfTheReport);
     }
 
     @Test

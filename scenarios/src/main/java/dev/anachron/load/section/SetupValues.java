@@ -19,7 +19,6 @@ import dev.anachron.spi.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -169,7 +168,7 @@ public final class SetupValues {
     private void settings(Mapping written, Mapping resolved) {
         List<Setting> declared = setup.cluster().protocol().settings();
         List<Setting> acting = declared.stream()
-                .filter(UnusedSettings.acting(setup).and(Predicate.not(this::isOverruled)))
+                .filter(UnusedSettings.acting(setup).and(one -> !isOverruled(one)))
                 .toList();
         String main = protocol.equals("raft") ? "reads" : "replication";
         acting.stream()
@@ -179,11 +178,12 @@ public final class SetupValues {
                 .filter(one -> !acting.contains(one))
                 .map(Setting::name)
                 .toList();
-        for (Mapping from : List.of(written, resolved)) {
-            from.entries().stream()
-                    .filter(one -> !idle.contains(one.key()))
-                    .forEach(one -> add(from == written ? Rank.STATED : Rank.DEFAULT, "", "", one));
-        }
+        written.entries().stream()
+                .filter(one -> !idle.contains(one.key()))
+                .forEach(one -> add(Rank.STATED, "", "", one));
+        resolved.entries().stream()
+                .filter(one -> !idle.contains(one.key()))
+                .forEach(one -> add(Rank.DEFAULT, "", "", one));
         for (Setting one : acting) {
             add(Rank.DEFAULT, "", one.name(), one.fallback().replace("..", "–"));
             if (one.kind() == Setting.Kind.NAMES) {
