@@ -20,6 +20,7 @@ import dev.anachron.report.RunSummary;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Subjects;
+import dev.anachron.report.Texts;
 import dev.anachron.report.UnspreadWrites;
 import dev.anachron.report.VariantSummary;
 
@@ -60,6 +61,15 @@ public record VariantHeadline(String value, String what, String but, String styl
     /** The whole mark. */
     public String text() {
         return brief() + addition();
+    }
+
+    /** The sentences above half a slide. If the other half had an outage, this one names its own, lest a cure be blamed for both. */
+    public String beside(Judged own, Judged other) {
+        boolean compared = but.isEmpty()
+                && LongestOutage.isNotable(other)
+                && LongestOutage.of(own).isPresent();
+        return Texts.sentence(text())
+                + (compared ? " Longest outage: " + Findings.outage(own) + "." : "");
     }
 
     /** The rest of the mark with its conjunction; often empty. */

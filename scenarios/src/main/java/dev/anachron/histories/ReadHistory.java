@@ -2,7 +2,6 @@ package dev.anachron.histories;
 
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.histories.notation.Premises;
 import dev.anachron.history.History;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -170,10 +170,10 @@ class ShownCasesTest {
     }
 
     @Test
-    void anOutageFollowsOneSentenceOfGoodNews() throws Exception {
+    void anOutageLeadsTheAnswer() throws Exception {
         assertThat(Shown.ofFile("good-news-first").page().bareAnswer())
-                .startsWith(
-                        "No read was stale, and no acknowledged write was lost. The longest outage took 3.2 s.");
+                .startsWith("The longest outage took 3.2 s.")
+                .contains("No read was stale, and no acknowledged write was lost.");
     }
 
     @Test

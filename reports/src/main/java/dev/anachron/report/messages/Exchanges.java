@@ -69,9 +69,13 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
                 one -> names(one).isEmpty() || names(one).contains(name) || followsRequest(one));
         List<Arrow> chain = chain(log.completions.getOrDefault(request.id(), 0), cause, mayBelong);
         List<Arrow> seeds = new ArrayList<>(chain);
+        // A heartbeat that carries the same entry again is not caused by the request.
+        Set<List<Object>> carriers = new LinkedHashSet<>();
         meanwhile.stream()
-                .filter(mayBelong.and(
-                        one -> one.sent().from().equals(client) || names(one).contains(name)))
+                .filter(mayBelong.and(one -> one.sent().from().equals(client)
+                        || (names(one).contains(name)
+                                && carriers.add(List.of(
+                                        one.from(), one.to(), one.message().type(), one.fate())))))
                 .forEach(seeds::add);
         if (!request.ok()) {
             seeds.addAll(lostBySilentNodes(client, seeds, meanwhile));

@@ -38,8 +38,9 @@ public final class LaneNotes {
 
     /** The protocol's own reasons in the order of time, grouped by their words. Refusals come before other rules if there are too many. */
     public List<List<Reason>> reasons() {
-        Set<Integer> inputs =
-                new TreeSet<>(diagram.arrows().stream().map(Arrow::input).toList());
+        Set<Integer> inputs = new TreeSet<>();
+        diagram.arrows()
+                .forEach(one -> inputs.addAll(List.of(one.input(), one.sent().cause())));
         inputs.remove(TraceEvent.NO_INPUT);
         Interval time = diagram.time();
         Map<String, List<Reason>> byWords = new LinkedHashMap<>();
@@ -80,7 +81,7 @@ public final class LaneNotes {
     /** {@code n2 waited for a majority}. */
     public static String sentence(List<Reason> same) {
         Reason first = same.get(0);
-        String who = NodeId.list(same.stream().map(Reason::node).toList());
+        String who = NodeId.list(same.stream().map(Reason::node).sorted().toList());
         return who
                 + switch (first.kind()) {
                     case REFUSES -> (same.size() > 1 ? ", each: " : ": ");

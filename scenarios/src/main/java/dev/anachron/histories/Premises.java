@@ -1,4 +1,4 @@
-package dev.anachron.histories.notation;
+package dev.anachron.histories;
 
 import dev.anachron.history.Operation;
 
