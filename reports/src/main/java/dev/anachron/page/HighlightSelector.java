@@ -1,10 +1,12 @@
 package dev.anachron.page;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.player.Film.Again;
 import dev.anachron.player.Film.Moment;
 import dev.anachron.player.Film.Sentence;
+import dev.anachron.player.Film.Window;
 import dev.anachron.player.FilmRecorder;
 import dev.anachron.player.Highlights;
 import dev.anachron.player.RecordingWindows;
@@ -13,6 +15,9 @@ import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Texts;
+import dev.anachron.scenario.AimedSlide;
+import dev.anachron.trace.TraceEvent;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,6 +33,26 @@ public final class HighlightSelector {
      */
     public static RecordingWindows shown(Judged judged, int variants) {
         return FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
+    }
+
+    /** The same with the moments of slides, each from before its last event, since states are read only at events. */
+    public static RecordingWindows shown(Judged judged, int variants, List<AimedSlide> slides) {
+        RecordingWindows film = shown(judged, variants);
+        List<Window> windows = new ArrayList<>(film.windows());
+        slides.stream()
+                .flatMap(slide -> slide.stateNanos().stream())
+                .filter(at -> !film.contain(at))
+                .forEach(at -> {
+                    long last = judged.run()
+                            .trace()
+                            .of(TraceEvent.Delivered.class)
+                            .map(TraceEvent::atNanos)
+                            .filter(event -> event <= at)
+                            .reduce(0L, Math::max);
+                    windows.add(new Window(last - SimTime.SECOND, at, 0, 0));
+                });
+        windows.sort(Comparator.comparingLong(Window::toNanos));
+        return new RecordingWindows(windows);
     }
 
     /** Selects highlights for a film that is watched before its run is judged: it marks only old values, which the past decides. */

@@ -40,6 +40,7 @@ public final class Difference {
             ToldReader.ANSWER,
             ToldReader.ABOUT,
             ToldReader.QUESTIONS,
+            ToldReader.SLIDES,
             KnobsReader.KEY);
 
     private static final String MISSING = "not set";

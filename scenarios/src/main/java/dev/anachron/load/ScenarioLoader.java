@@ -59,7 +59,12 @@ public final class ScenarioLoader {
     private static final List<String> EXPLAINED_ELSEWHERE = List.of("expect", "published", "story");
 
     private static final List<String> TEXTS = List.of(
-            ToldReader.ANSWER, ToldReader.QUESTIONS, "story", ScenarioReader.BASE_STORY, "note");
+            ToldReader.ANSWER,
+            ToldReader.QUESTIONS,
+            ToldReader.SLIDES,
+            "story",
+            ScenarioReader.BASE_STORY,
+            "note");
 
     private static final int LONGEST_CHANGE = 500;
 
@@ -293,6 +298,8 @@ public final class ScenarioLoader {
         WrittenFor known = writtenFor(top);
 
         Variants variants = variants(root, selected, head, told, known, problems);
+        told.checkSlides(variants.all, variants.changed, source.file());
+        problems.throwIfAny();
         // A key may be meant for a variant that does not run this time.
         for (Plan plan : plans) {
             if (problems.hasUnusedKeys() && !selected.contains(plan)) {

@@ -1,6 +1,10 @@
 package dev.anachron.run;
 
+import dev.anachron.load.EditableScenario;
 import dev.anachron.load.Loaded;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.section.ToldReader;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
@@ -13,6 +17,7 @@ import dev.anachron.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Writes a report to the disk as it is, without simulating. */
@@ -54,6 +59,19 @@ public final class ResultWriter {
         for (Scenario.Variant variant : loaded.scenario().variants()) {
             variants.put(variant.name(), loaded.variantYaml(variant.name()));
         }
+        if (variants.size() == 1 && !loaded.scenario().told().slides().isEmpty()) {
+            variants.replaceAll((name, yaml) -> withSlides(yaml, loaded));
+        }
         return new ScenarioTexts(loaded.resolvedYaml(), variants);
+    }
+
+    /** The only variant's text is that of the whole result, so it must draw the slides again. */
+    private static String withSlides(String yaml, Loaded loaded) {
+        Tree slides = EditableScenario.of(loaded.resolvedYaml()).at(ToldReader.SLIDES);
+        EditableScenario whole =
+                EditableScenario.of(yaml).with(ToldReader.SLIDES, Objects.requireNonNull(slides));
+        return loaded.scenario().told().changed().isEmpty()
+                ? whole.yaml()
+                : whole.with(ScenarioReader.WRITTEN_FOR, "none").yaml();
     }
 }

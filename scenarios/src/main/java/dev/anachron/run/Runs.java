@@ -14,6 +14,7 @@ import dev.anachron.report.RunSummary;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.scenario.AimedSlide;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
@@ -115,7 +116,7 @@ public final class Runs {
                 report.version(),
                 report.command(),
                 report.commandOfAll(),
-                watched(report.variants()),
+                watched(report.variants(), report.scenario().told().slides()),
                 report.sets(),
                 report.jars(),
                 report.summary());
@@ -162,9 +163,13 @@ public final class Runs {
      * not watched.
      */
     public static List<Judged> watched(List<Judged> variants) {
+        return watched(variants, List.of());
+    }
+
+    private static List<Judged> watched(List<Judged> variants, List<AimedSlide> slides) {
         return variants.parallelStream()
                 .map(judged -> judged.run().states().isEmpty()
-                        ? watched(judged, HighlightSelector.shown(judged, variants.size()))
+                        ? watched(judged, HighlightSelector.shown(judged, variants.size(), slides))
                         : judged)
                 .toList();
     }

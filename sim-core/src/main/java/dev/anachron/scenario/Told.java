@@ -11,13 +11,15 @@ import java.util.List;
  * @param changed the variants with another set-up or seed than the author knew; the scenario as
  *     written has an empty name
  * @param unanswered those of them of which the answer may be false
+ * @param slides the pictures that the author asks for
  */
 public record Told(
         List<Sentence> answer,
         String about,
         List<Question> questions,
         List<String> changed,
-        List<String> unanswered) {
+        List<String> unanswered,
+        List<AimedSlide> slides) {
     public static final Told NOTHING = new Told(List.of(), "", List.of());
 
     public Told {
@@ -25,6 +27,17 @@ public record Told(
         questions = List.copyOf(questions);
         changed = List.copyOf(changed);
         unanswered = List.copyOf(unanswered);
+        slides = List.copyOf(slides);
+    }
+
+    /** The texts without slides. */
+    public Told(
+            List<Sentence> answer,
+            String about,
+            List<Question> questions,
+            List<String> changed,
+            List<String> unanswered) {
+        this(answer, about, questions, changed, unanswered, List.of());
     }
 
     /** The texts for a scenario as its author knew it. */
@@ -37,7 +50,7 @@ public record Told(
         List<Question> valid = questions.stream()
                 .filter(question -> !changed.contains(question.variant()))
                 .toList();
-        return new Told(answer, about, valid, changed, unanswered);
+        return new Told(answer, about, valid, changed, unanswered, slides);
     }
 
     /**

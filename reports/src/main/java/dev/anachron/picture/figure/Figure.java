@@ -126,6 +126,11 @@ public record Figure(
         return FigureLayout.of(this, source);
     }
 
+    /** A figure with lanes and a bare x axis, as a part of a slide. */
+    public Drawing flat(double height) {
+        return FigureLayout.flat(this, height);
+    }
+
     /** The figure without its heading, legible on a phone. */
     public Drawing compact() {
         return FigureLayout.compact(this);

@@ -7,8 +7,11 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
+import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Text;
 import dev.anachron.picture.model.TextStyle;
 
 import java.util.ArrayList;
@@ -53,6 +56,26 @@ final class FigureLayout {
 
     static Drawing compact(Figure figure) {
         return new FigureLayout(figure, PHONE).drawing(0, "");
+    }
+
+    /** The figure without its heading, in simple marks, which a slide can move. */
+    static Drawing flat(Figure figure, double height) {
+        Drawing drawing = new FigureLayout(figure, new Box(0, 0, WIDTH, height)).drawing(0, "");
+        List<Mark> marks = new ArrayList<>();
+        List<Text> texts = new ArrayList<>(drawing.texts());
+        for (Mark mark : drawing.marks()) {
+            if (mark instanceof Mark.Plot plot) {
+                marks.add(new Mark.Boxes(new Style.Paint(Role.PANEL, Pen.FULL), plot.bands()));
+                marks.addAll(plot.marks());
+                for (Mark.Plot.Tick tick : plot.yTicks()) {
+                    Position at = new Position(plot.area().x() - 8, tick.at() + 5);
+                    texts.add(new Text(tick.label(), at, Anchor.END, Mark.Plot.TICK));
+                }
+            } else {
+                marks.add(mark);
+            }
+        }
+        return drawing.with(marks, texts);
     }
 
     private Drawing drawing(double headingBottom, String source) {

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /** A lesson that plays a small scenario step by step. */
 public record LessonScript(
@@ -132,13 +131,9 @@ public record LessonScript(
                 .scenario();
     }
 
-    /** A label may name a type of message with its answer, as in {@code VoteReply: yes}. */
     private static void noticeUnknown(Tree.Entry label, Scenario scenario, Problems problems) {
-        String type = label.key().split(":", -1)[0];
-        List<String> known = scenario.variants().stream()
-                .flatMap(one -> MessageTypes.ofNodes(one.setup().cluster().protocol()).stream())
-                .distinct()
-                .toList();
+        String type = MessageTypes.of(label);
+        List<String> known = MessageTypes.ofNodes(scenario.variants());
         if (!known.isEmpty() && !known.contains(type)) {
             problems.notice(
                     label.place(),
@@ -164,16 +159,9 @@ public record LessonScript(
                             + " to " + SimTime.length(end));
         }
         Map<String, String> messages =
-                new TreeMap<>(fields.find("messages") == null ? before.messages : Map.of());
-        Fields.entries(
-                        fields.find("messages"),
-                        "'messages'",
-                        "labels such as { Replicate: copy }",
-                        problems)
-                .forEach(one -> {
-                    noticeUnknown(one, scenario, problems);
-                    messages.put(one.key(), Tree.textOf(one.value()));
-                });
+                fields.find("messages") == null ? before.messages : MessageTypes.labels(fields);
+        Tree.entriesOf(fields.find("messages"))
+                .forEach(one -> noticeUnknown(one, scenario, problems));
         String ask = fields.read("ask", String::strip, "");
         List<String> choices = fields.find("choices") == null
                 ? List.of("Yes", "No")

@@ -11,6 +11,7 @@ import dev.anachron.load.section.MeasureReader;
 import dev.anachron.load.section.NetworkReader;
 import dev.anachron.load.section.ScriptReader;
 import dev.anachron.load.section.SettingsReader;
+import dev.anachron.load.section.SlidesReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
@@ -70,6 +71,11 @@ public final class ScenarioReader {
                     Syntax.oneOrMore(ToldReader.questionSyntax()),
                     "Questions in which readers predict what happens."),
             new Key(
+                    ToldReader.SLIDES,
+                    Syntax.oneOrMore(Syntax.keys(SlidesReader.DECLARED)),
+                    "Pictures of chosen requests, elections or moments, written as charts/slide-1.png and so on.",
+                    "[{ title: The write, arrows: [ann 1s] }]"),
+            new Key(
                     "tags",
                     Syntax.oneOrMore(Syntax.single()),
                     "Words by which 'anachron list' finds the scenario."),
@@ -87,6 +93,7 @@ public final class ScenarioReader {
             ToldReader.ANSWER,
             ToldReader.ABOUT,
             ToldReader.QUESTIONS,
+            ToldReader.SLIDES,
             "tags",
             "seed",
             LENIENT);

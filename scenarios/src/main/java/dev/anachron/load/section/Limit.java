@@ -1,5 +1,9 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.scenario.AimedSlide;
+import dev.anachron.text.SourcePosition;
+
 /** How many parts of a kind a scenario may have. */
 public enum Limit {
     /** More than in any real consensus group, and enough to show the effect of size. */
@@ -16,6 +20,11 @@ public enum Limit {
     KNOBS(6, "knobs"),
     /** A longer list is hard to choose from. */
     CHOICES(12, "choices of a knob"),
+    SLIDES(AimedSlide.MOST, "slides"),
+    /** With more of these three, a slide is not legible. */
+    SLIDE_NAMES(12, "names in a slide's `arrows`"),
+    SLIDE_MOMENTS(3, "moments in a slide's `state`"),
+    SLIDE_VARIANTS(2, "variants on a slide"),
     /** More would hide what each fault does. */
     STRIKES(10_000, "faults from one `nemesis`"),
     /** A nemesis that does more at once leaves no part of the run without faults. */
@@ -31,6 +40,13 @@ public enum Limit {
 
     public int most() {
         return most;
+    }
+
+    void check(int count, SourcePosition place, Problems problems) {
+        if (count > most) {
+            problems.add(
+                    place, count + " " + what.replace('`', '\'') + "; expected at most " + most);
+        }
     }
 
     /** The parts, in the plural. */

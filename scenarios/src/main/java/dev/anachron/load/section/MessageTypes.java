@@ -2,9 +2,11 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Latency;
 import dev.anachron.client.ClientTimer;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
@@ -70,6 +72,28 @@ public final class MessageTypes {
                         .flatMap(MessageTypes::records)
                         .sorted()
                         .toList();
+    }
+
+    /** Those of all these variants. */
+    public static List<String> ofNodes(List<Scenario.Variant> variants) {
+        return variants.stream()
+                .flatMap(one -> ofNodes(one.setup().cluster().protocol()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The labels under the key {@code messages} of a lesson's step or a slide. */
+    public static SortedMap<String, String> labels(Fields fields) {
+        SortedMap<String, String> labels = new TreeMap<>();
+        String expected = "labels such as { Replicate: copy }";
+        Fields.entries(fields.find("messages"), "'messages'", expected, fields.problems())
+                .forEach(one -> labels.put(one.key(), Tree.textOf(one.value())));
+        return labels;
+    }
+
+    /** The type of a label, which may name it with its answer, as in {@code VoteReply: yes}. */
+    public static String of(Tree.Entry label) {
+        return label.key().split(":", -1)[0];
     }
 
     private static Stream<String> records(Class<?> type) {

@@ -15,6 +15,8 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.report.Limits;
+import dev.anachron.scenario.AimedSlide;
+import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
@@ -34,13 +36,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code answer:}, {@code about:} and {@code questions:}. Parts about variants that were not
+ * Reads {@code answer:}, {@code about:}, {@code questions:} and {@code slides:}. Parts about variants that were not
  * selected are left out.
  */
 public final class ToldReader {
     public static final String ANSWER = "answer";
     public static final String ABOUT = "about";
     public static final String QUESTIONS = "questions";
+    public static final String SLIDES = "slides";
 
     private static final List<Key> QUESTION = List.of(
             new Key("ask", Syntax.any(), "The question."),
@@ -99,7 +102,47 @@ public final class ToldReader {
                 .flatMap(item -> Stream.ofNullable(question(item)))
                 .filter(this::ran)
                 .toList();
-        return new Told(answer, about(), questions);
+        Limit.SLIDES.check(items(SLIDES).size(), top.placeOf(SLIDES), problems);
+        List<AimedSlide> slides = items(SLIDES).stream()
+                .flatMap(item -> Stream.ofNullable(slide(item)))
+                .filter(this::ran)
+                .toList();
+        return new Told(answer, about(), questions, List.of(), List.of(), slides);
+    }
+
+    /**
+     * Checks the names in the slides. A change may have removed a client, which is no mistake of the file.
+     *
+     * @param ofUser whether to say which slides are left out
+     */
+    public void checkSlides(List<Variant> running, List<String> changed, boolean ofUser) {
+        for (Tree item : items(SLIDES)) {
+            AimedSlide slide = slide(item);
+            if (slide == null || slide.variants().stream().anyMatch(changed::contains)) {
+                continue;
+            }
+            if (ran(slide)) {
+                List<Variant> shown = running.stream()
+                        .filter(one -> slide.variants().contains(own(one.name())))
+                        .toList();
+                SlidesReader.checkNames((Mapping) item, shown, problems);
+            } else if (ofUser) {
+                problems.notice(
+                        item.place(),
+                        "this slide is left out, since its variant does not run; name one that does in its 'variants'");
+            }
+        }
+    }
+
+    private @Nullable AimedSlide slide(Tree item) {
+        return SlidesReader.read(item, variants, problems);
+    }
+
+    private boolean ran(@Nullable AimedSlide slide) {
+        return slide != null
+                && slide.variants().stream()
+                        .allMatch(
+                                name -> selected.contains(name.isEmpty() ? variants.get(0) : name));
     }
 
     /** Reports the questions about a variant that come after the end of its run, so that no reader sees them. */
@@ -127,6 +170,7 @@ public final class ToldReader {
     /** The scenario, reduced to the parts that {@link #read} returns. */
     public Mapping within(Mapping root) {
         Mapping kept = within(root, ANSWER, item -> ran(sentence(item)));
+        kept = within(kept, SLIDES, item -> ran(slide(item)));
         return within(kept, QUESTIONS, item -> ran(question(item)));
     }
 

@@ -35,6 +35,7 @@ public final class ResolvedYaml {
                 .without(KnobsReader.KEY)
                 .without(ToldReader.ANSWER) // the answer compares variants
                 .without(ToldReader.QUESTIONS)
+                .without(ToldReader.SLIDES)
                 .without(ScenarioReader.BASE_STORY)
                 .without(ScenarioReader.ANSWER_SURVIVES)
                 .without(ScenarioReader.WRITTEN_FOR);

@@ -74,14 +74,18 @@ public record Decisive(long atNanos, String words) {
 
     /** The states of the nodes at the moments of {@link #of}, recorded once for all pictures. */
     public static List<StatesAtMoment> states(Judged judged) {
-        return new SharedData<>(Decisive.class, () -> recorded(judged)).in(judged);
+        return new SharedData<>(
+                        Decisive.class,
+                        () -> states(
+                                judged,
+                                of(judged).stream().map(Decisive::atNanos).toList()))
+                .in(judged);
     }
 
     /** The end of the run is recorded, too, so that an object that appears later has an empty cell. */
-    private static List<StatesAtMoment> recorded(Judged judged) {
+    public static List<StatesAtMoment> states(Judged judged, List<Long> momentsNanos) {
         List<Long> times = Stream.concat(
-                        of(judged).stream().map(Decisive::atNanos),
-                        Stream.of(judged.run().simulatedNanos()))
+                        momentsNanos.stream(), Stream.of(judged.run().simulatedNanos()))
                 .toList();
         return StatesAtMoment.of(judged.run(), times).subList(0, times.size() - 1);
     }

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.chart.state;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
@@ -54,33 +55,76 @@ public final class StateChart extends AbstractChart implements Chart {
 
     @Override
     public Figure draw(Judged judged) {
-        List<Decisive> moments = Decisive.of(judged);
-        List<StatesAtMoment> stills = Decisive.states(judged);
-        StatesAtMoment last = stills.get(stills.size() - 1);
-        Board board = board(judged, stills);
-        List<NodeId> nodes = judged.variant().setup().cluster().nodes().stream()
-                .filter(node -> !board.tiles(last, node, COLUMNS).isEmpty())
-                .limit(NODES_AT_MOST)
+        Rows rows = Rows.of(judged, Decisive.states(judged), "");
+        List<String> moments = Decisive.of(judged).stream().map(Decisive::text).toList();
+        StatesAtMoment last = rows.stills.get(rows.stills.size() - 1);
+        return figure(heading(judged, rows.board, last, rows.nodes), List.of(rows), moments);
+    }
+
+    /** The states at moments that an author chose, with the rows of one variant below those of the other. */
+    public static Figure at(List<Judged> variants, List<Long> momentsNanos) {
+        List<Rows> all = variants.stream()
+                .map(judged -> Rows.of(
+                        judged,
+                        Decisive.states(judged, momentsNanos),
+                        variants.size() > 1 ? judged.variant().name() + ": " : ""))
                 .toList();
-        int columns = columns(board, stills, nodes);
+        Rows first = all.get(0);
+        StatesAtMoment last = first.stills.get(first.stills.size() - 1);
+        return figure(
+                new Figure.Heading(
+                        "", first.board.legend(), described(first.board, last, first.nodes), ""),
+                all,
+                momentsNanos.stream().map(at -> "at " + SimTime.span(at)).toList());
+    }
+
+    /** The nodes of one variant, whose names follow the prefix. */
+    private record Rows(
+            Board board, List<StatesAtMoment> stills, List<NodeId> nodes, String prefix) {
+        static Rows of(Judged judged, List<StatesAtMoment> stills, String prefix) {
+            Board board = StateChart.board(judged, stills);
+            StatesAtMoment last = stills.get(stills.size() - 1);
+            List<NodeId> nodes = judged.variant().setup().cluster().nodes().stream()
+                    .filter(node -> !board.tiles(last, node, COLUMNS).isEmpty())
+                    .limit(NODES_AT_MOST)
+                    .toList();
+            return new Rows(board, stills, nodes, prefix);
+        }
+    }
+
+    private static Figure figure(Figure.Heading heading, List<Rows> all, List<String> moments) {
+        int columns = all.stream()
+                .mapToInt(rows -> columns(rows.board, rows.stills, rows.nodes))
+                .max()
+                .orElseThrow();
         Map<Look, List<Cell>> cells = new LinkedHashMap<>();
         List<Figure.Band> bands = new ArrayList<>();
         for (int i = 0; i < moments.size(); i++) {
             double left = i * (columns + GAP);
-            for (int row = 0; row < nodes.size(); row++) {
-                for (Tile tile : board.tiles(stills.get(i), nodes.get(row), columns)) {
-                    Vertex at = new Vertex(left + tile.column() + 0.5, row);
-                    cells.computeIfAbsent(
-                                    new Look(tile.role(), tile.group()), look -> new ArrayList<>())
-                            .add(new Cell(at, tile.mark(), tile.words(), tile.framed()));
+            int row = 0;
+            for (Rows rows : all) {
+                for (NodeId node : rows.nodes) {
+                    for (Tile tile : rows.board.tiles(rows.stills.get(i), node, columns)) {
+                        Vertex at = new Vertex(left + tile.column() + 0.5, row);
+                        cells.computeIfAbsent(
+                                        new Look(tile.role(), tile.group()),
+                                        look -> new ArrayList<>())
+                                .add(new Cell(at, tile.mark(), tile.words(), tile.framed()));
+                    }
+                    row++;
                 }
             }
-            bands.add(new Figure.Band(left, left + columns, moments.get(i).text()));
+            bands.add(new Figure.Band(left, left + columns, moments.get(i)));
         }
         return new Figure(
-                heading(judged, board, last, nodes),
+                heading,
                 new Axis.Bare(0, columns * moments.size() + GAP * (moments.size() - 1)),
-                new Axis.Lanes("", nodes.stream().map(NodeId::name).toList()),
+                new Axis.Lanes(
+                        "",
+                        all.stream()
+                                .flatMap(rows ->
+                                        rows.nodes.stream().map(node -> rows.prefix + node.name()))
+                                .toList()),
                 cells.entrySet().stream()
                         .map(one -> (Series) new Series.Cells(
                                 one.getKey().group, one.getKey().role, 0.94, 0.7, one.getValue()))
@@ -111,18 +155,22 @@ public final class StateChart extends AbstractChart implements Chart {
         return last.objects().isEmpty() ? new FieldBoard() : new ObjectBoard();
     }
 
-    private Figure.Heading heading(
-            Judged judged, Board board, StatesAtMoment still, List<NodeId> nodes) {
+    private static String described(Board board, StatesAtMoment still, List<NodeId> nodes) {
         StringBuilder told = new StringBuilder();
         for (NodeId node : nodes) {
             told.append("; ").append(node);
             board.tiles(still, node, COLUMNS / 2)
                     .forEach(tile -> told.append(", " + tile.mark() + " " + tile.words()));
         }
+        return "What the nodes had in the end" + told + ".";
+    }
+
+    private Figure.Heading heading(
+            Judged judged, Board board, StatesAtMoment still, List<NodeId> nodes) {
         return TitleWords.summary(
                 title(judged),
                 List.of(board.legend(), Decisive.broken(judged)),
-                "What the nodes had in the end" + told + ".",
+                described(board, still, nodes),
                 nodes.isEmpty() ? "no node had any data yet" : "");
     }
 }
