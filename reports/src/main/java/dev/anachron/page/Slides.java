@@ -1,6 +1,8 @@
 package dev.anachron.page;
 
 import dev.anachron.picture.view.Slide;
+import dev.anachron.report.messages.SlideContent;
+
 import java.util.List;
 
 /** The slides of a result besides those of its first picture and its steps. */
@@ -14,6 +16,11 @@ public record Slides(List<Named> all) {
      * @param mermaid its arrows as Mermaid text; empty if no such file is written
      */
     public record Named(String name, String variant, Slide slide, String mermaid) {}
+
+    /** Those that the scenario asks for. */
+    public List<Named> aimed() {
+        return all.stream().filter(one -> SlideContent.FILES.contains(one.name)).toList();
+    }
 
     /** Those in the folder of a variant, or for an empty name in that of the result. */
     public List<Named> of(String variant) {

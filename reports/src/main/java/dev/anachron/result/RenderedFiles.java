@@ -3,6 +3,7 @@ package dev.anachron.result;
 import dev.anachron.page.FirstPicture;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
+import dev.anachron.page.Slides;
 import dev.anachron.page.TimelineFile;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.Picture;
@@ -13,6 +14,7 @@ import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.picture.view.chart.OverviewChart;
+import dev.anachron.report.messages.SlideContent;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,6 +88,7 @@ public final class RenderedFiles {
             rendered.add(folder, own);
             rendered.add(folder, variant.timeline());
         }
+        page.slides().aimed().forEach(rendered::addMermaid);
         rendered.addSheet();
         return rendered.files;
     }
@@ -99,11 +102,14 @@ public final class RenderedFiles {
         List<String> names = new ArrayList<>(Rendering.names());
         names.add(TIMELINE_CLOSE);
         names.add(SHEET);
-        return folders.stream()
+        Stream<String> charts = folders.stream()
                 .flatMap(folder -> names.stream()
                         .flatMap(name ->
-                                Stream.of("png", "svg").map(format -> path(folder, name, format))))
-                .toList();
+                                Stream.of("png", "svg").map(format -> path(folder, name, format))));
+        Stream<String> slides = SlideContent.FILES.stream()
+                .flatMap(name ->
+                        Stream.of("png", "svg", "mmd").map(format -> path("", name, format)));
+        return Stream.concat(charts, slides).toList();
     }
 
     private static Map<String, Supplier<Drawing>> drawings(List<Picture> pictures, String source) {
@@ -148,6 +154,12 @@ public final class RenderedFiles {
             files.put(
                     path(folder, TIMELINE_CLOSE, "svg"),
                     Content.later(() -> Content.of(TimelineFile.of(timeline.closeUp()))));
+        }
+    }
+
+    private void addMermaid(Slides.Named slide) {
+        if (rendering.has(slide.name()) && !slide.mermaid().isEmpty()) {
+            files.put(path("", slide.name(), "mmd"), Content.of(slide.mermaid()));
         }
     }
 

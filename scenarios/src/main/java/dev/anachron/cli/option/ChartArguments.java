@@ -55,8 +55,9 @@ public final class ChartArguments {
         for (String name : charts) {
             boolean written = Stream.concat(Stream.of(""), variants.stream())
                     .map(variant -> folder.resolve(variant).resolve("charts"))
-                    .anyMatch(place -> Files.exists(place.resolve(name + ".png"))
-                            || Files.exists(place.resolve(name + ".svg")));
+                    .anyMatch(place -> Rendering.files(name).stream()
+                            .anyMatch(file -> Files.exists(place.resolve(file + ".png"))
+                                    || Files.exists(place.resolve(file + ".svg"))));
             if (!written && !List.of(ALL, NONE).contains(name)) {
                 spec.commandLine()
                         .getErr()

@@ -2,6 +2,7 @@ package dev.anachron.cli.run;
 
 import dev.anachron.answer.Answer;
 import dev.anachron.report.Report;
+import dev.anachron.scenario.AimedSlide;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,9 @@ final class ChartPaths {
     /** What these pictures may show of the user's own words. */
     static String textOfUser(Report report) {
         return report.scenario().question()
+                + report.scenario().told().slides().stream()
+                        .map(AimedSlide::title)
+                        .collect(Collectors.joining())
                 + (report.scenario().told().answer().isEmpty()
                         ? ""
                         : Answer.of(report).text())

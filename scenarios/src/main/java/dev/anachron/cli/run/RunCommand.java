@@ -230,6 +230,9 @@ public final class RunCommand extends Subcommand {
             ChartPaths.lines(folder).forEach(terminal().out()::println);
             ChartPaths.steps(report, folder).forEach(terminal().out()::println);
         }
+        if (!noReport) {
+            SlideLines.print(report, folder, terminal(), json);
+        }
         charts.tellMissing(
                 folder,
                 report.variants().stream().map(one -> one.variant().name()).toList());

@@ -64,6 +64,11 @@ public final class ShortTranscript {
         report.variants().forEach(judged -> all.variant(judged, report.summary()));
         FittedTable.print(RunTable.of(report, true), terminal);
         parts.conclusion(report).ifPresent(layout::line);
+        SlideLines.automatic(report).ifPresent(line -> {
+            layout.line(
+                    "To aim a slide, copy the choice of messages.png into the file and change it:");
+            terminal.out().println(line);
+        });
     }
 
     /** Prints the caveats, and the answer last. */

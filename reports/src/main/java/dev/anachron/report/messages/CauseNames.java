@@ -1,0 +1,57 @@
+package dev.anachron.report.messages;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Judged;
+import dev.anachron.scenario.AimedSlide.Name;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds what a name such as {@code ann 1s} means in a run, and the name for a request or an election. */
+public final class CauseNames {
+    private CauseNames() {}
+
+    /** Of several requests under way, the latest counts, so that each can be named by its start. */
+    public static Optional<Cause> find(Judged judged, Name name) {
+        long at = name.atNanos();
+        List<Operation> own = requests(judged, name.who());
+        if (own.isEmpty() && name.who().equals(Name.ELECTION)) {
+            return Cause.election(judged, at).map(Cause.class::cast);
+        }
+        return own.stream()
+                .filter(one -> one.invokedNanos() == at
+                        || (one.invokedNanos() < at && at < one.returnedNanos()))
+                .reduce((earlier, later) -> later)
+                .or(() -> own.stream().filter(one -> one.invokedNanos() > at).findFirst())
+                .map(Cause.OfRequest::new);
+    }
+
+    static List<Operation> requests(Judged judged, String client) {
+        return judged.run().history().operations().stream()
+                .filter(one -> one.client().name().equals(client))
+                .toList();
+    }
+
+    /** The name with the fewest digits that finds it. */
+    public static Name of(Judged judged, Cause cause) {
+        Name exact = cause instanceof Cause.OfRequest one
+                ? new Name(one.request().client().name(), one.request().invokedNanos())
+                : new Name(Name.ELECTION, ((Cause.OfElection) cause).atNanos());
+        return Stream.of(SimTime.MILLI, SimTime.MICRO)
+                .flatMap(
+                        unit -> Stream.of(0L, unit).map(up -> (exact.atNanos() / unit * unit) + up))
+                .map(at -> new Name(exact.who(), at))
+                .filter(name -> find(judged, name).equals(Optional.of(cause)))
+                .findFirst()
+                .orElse(exact);
+    }
+
+    /** {@code ann write x=1, sent at 1.000 s} */
+    static String text(Cause cause) {
+        return cause instanceof Cause.OfRequest one
+                ? one.request().text() + ", at " + SimTime.moment(one.request().invokedNanos())
+                : "the election at " + SimTime.moment(((Cause.OfElection) cause).atNanos());
+    }
+}

@@ -1,0 +1,11 @@
+@import dev.anachron.page.PageView
+@import dev.anachron.picture.render.Svg
+@param PageView page
+@if(!page.slides().aimed().isEmpty())
+<section id="slides" class="run-part">
+<h2>Slides</h2>
+@for(var one : page.slides().aimed())
+<figure class="chart">$unsafe{Svg.render(one.slide().drawing(), one.name())}</figure>
+@endfor
+</section>
+@endif

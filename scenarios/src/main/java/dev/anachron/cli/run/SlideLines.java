@@ -1,0 +1,50 @@
+package dev.anachron.cli.run;
+
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.report.messages.CauseNames;
+import dev.anachron.report.messages.DiagramChoice;
+import dev.anachron.report.messages.SlideContent;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Prints what the names in {@code slides:} found, and the line that aims a slide at the automatic choice. */
+final class SlideLines {
+    private SlideLines() {}
+
+    /** Notices go to the error stream, so that they also appear beside JSON. */
+    static void print(Report report, Path folder, Terminal terminal, boolean json) {
+        for (SlideContent slide : SlideContent.of(report)) {
+            List<String> files = Stream.of(".png", ".svg", ".mmd")
+                    .map(ending -> folder.resolve("charts").resolve(slide.file() + ending))
+                    .filter(Files::exists)
+                    .map(Path::toString)
+                    .toList();
+            if (!json && slide.drawn() && !files.isEmpty()) {
+                terminal.out().println(slide.title() + ": " + String.join(", ", files));
+                slide.found().forEach(line -> terminal.out().println("  " + line));
+                terminal.out().flush();
+            }
+            String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
+            slide.notices().forEach(notice -> terminal.err().println(start + notice));
+        }
+    }
+
+    /** Empty if the automatic diagram shows no request and no election. */
+    static Optional<String> automatic(Report report) {
+        Judged main = report.main();
+        List<String> names = DiagramChoice.of(main, report.summary()).stream()
+                .map(cause -> CauseNames.of(main, cause).text())
+                .toList();
+        String variant = main.variant().name();
+        boolean named = report.variants().size() > 1 || !variant.equals("base");
+        return Optional.of("slides: [{ arrows: [" + String.join(", ", names) + "]"
+                        + (named ? ", variants: [" + variant + "]" : "") + " }]")
+                .filter(line -> !names.isEmpty());
+    }
+}

@@ -1,0 +1,173 @@
+package dev.anachron.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A teacher says with {@code slides:} what a picture shows. */
+@Tag("slow")
+class AimedSlidesTest {
+    private static final String SCENARIO = """
+            duration: 3s
+            cluster: { protocol: raft, nodes: 3, settings: { election-timeout: 5s..6s } }
+            network: { latency: 10ms }
+            clients: [{ name: ann, sees: n1 }, { name: end, sees: n1 }]
+            script:
+              - { at: 1s, client: ann, write: { x: 7 } }
+              - { at: 2s, client: ann, write: { x: 8 } }
+              - { at: 2500ms, client: end, read: x }
+            faults: [{ at: 50ms, timeout: n1 }]
+            """;
+
+    private static final String VARIANTS = "variants: { slow: { network.latency: 20ms } }\n";
+
+    @TempDir
+    Path folder;
+
+    private String file(String more) throws IOException {
+        return Files.writeString(folder.resolve("s.yaml"), SCENARIO + more).toString();
+    }
+
+    private Ran run(String scenario, String... options) {
+        List<String> usual =
+                List.of("run", scenario, "--charts", "slides", "--svg", "--out", out());
+        return Ran.of(Stream.concat(usual.stream(), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private String out() {
+        return folder.resolve("out").toString();
+    }
+
+    private Path chart(String name) {
+        return Path.of(out(), "charts", name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            { arrows: [anne 1s] }                      | s.yaml:10:21: | unknown client 'anne'
+            { arrows: [n1 1s] }                        | s.yaml:10:21: | unknown client 'n1'
+            { arrows: [ann] }                          | s.yaml:10:21: | for example ann 1s
+            { arrows: [] }                             | s.yaml:10:12: | the list is empty
+            { arrow: [ann 1s] }                        | s.yaml:10:12: | 'arrows'
+            { state: 1s, variants: [bas] }             | s.yaml:10:34: | unknown variant 'bas'
+            { state: [1s, 2s, 3s, 4s] }                | s.yaml:10:12: | expected at most 3
+            { state: 1s, arrows: ann 1s }              | s.yaml:10:10: | one kind of picture
+            { arrows: ann 1s, messages: { Vot: a } }   | s.yaml:10:40: | unknown type of message 'Vot'
+            """)
+    void aMistakeHasItsPlace(String slide, String place, String text) throws IOException {
+        Ran ran = Ran.of("validate", file("slides: [" + slide + "]"));
+        assertThat(ran.out() + ran.err()).contains(place, text);
+    }
+
+    @Test
+    void aNameFindsTheRequestUnderWayOrTheNext() throws IOException {
+        Ran ran = run(file("slides: [{ arrows: [ann 1.01s, ann 1.5s] }, { arrows: election 0s }]"));
+        assertThat(ran.out())
+                .contains(
+                        "ann 1.01s: ann write x=7",
+                        "ann 1.5s: ann write x=8",
+                        "election 0ms: the election at 0.0");
+        assertThat(chart("slide-2.png")).exists();
+        assertThat(Files.readString(Path.of(out(), "report.html"))).contains("id=\"slides\"");
+    }
+
+    @Test
+    void aNameThatFindsNothingLeavesTheRest() throws IOException {
+        Ran ran = run(file("slides: [{ arrows: ann 2.9s }, { state: [1s, 9s] }]"));
+        assertThat(ran.err())
+                .contains(
+                        "slide-1 was not drawn", "last request is 'ann 2s'", "9s is after the end");
+        assertThat(chart("slide-1.png")).doesNotExist();
+        assertThat(chart("slide-2.png")).exists();
+    }
+
+    @Test
+    void aStateIsThatOfItsMomentInEachVariant() throws IOException {
+        run(file(VARIANTS + "slides: [{ state: 1.5s, variants: [base, slow] }]"));
+        assertThat(Files.readString(chart("slide-1.svg")))
+                .contains("x=7", "base: n1", "slow: n3")
+                .doesNotContain("x=8");
+    }
+
+    @Test
+    void theKeyChangesNoResult() throws IOException {
+        run(file(""));
+        String plain = Files.readString(Path.of(out(), "result.json"));
+        run(file("slides: [{ state: 1s }]"));
+        assertThat(Path.of(out(), "result.json")).hasContent(plain);
+    }
+
+    @Test
+    void theStoredScenarioKeepsSlidesAndWithholdsTitlesAfterAChange() throws IOException {
+        String file = file("slides: [{ title: All agree, arrows: ann 1s }]");
+        String stored = Path.of(out(), "scenario.yaml").toString();
+        run(file);
+        run(stored);
+        assertThat(Files.readString(chart("slide-1.svg"))).contains("All agree");
+        assertThat(run(file, "--seed", "2").err()).contains("written for another set-up or seed");
+        run(stored);
+        assertThat(Files.readString(chart("slide-1.svg"))).doesNotContain("All agree");
+        assertThat(Files.readString(chart("slide-1.mmd"))).doesNotContain("All agree");
+    }
+
+    @Test
+    void aChangeMayRemoveAClient() throws IOException {
+        Ran ran = run(
+                file("slides: [{ arrows: end 1s }]"),
+                "--set",
+                "script=none",
+                "--set",
+                "clients=[]");
+        assertThat(ran.err()).contains("That client sent no request.");
+    }
+
+    @Test
+    void laterCommandsRenewAndRemoveTheFiles() throws IOException {
+        run(file("slides: [{ arrows: ann 1s }]"));
+        String mermaid = Files.readString(chart("slide-1.mmd"));
+        Ran.of("report", out(), "--charts", "none");
+        assertThat(chart("slide-1.mmd")).doesNotExist();
+        Ran.of("report", out(), "--charts", "slides");
+        assertThat(chart("slide-1.mmd")).hasContent(mermaid);
+        assertThat(Ran.of("replay", out()).out()).contains("All events were the same");
+        run(file(""));
+        assertThat(chart("slide-1.mmd")).doesNotExist();
+        assertThat(chart("slide-1.png")).doesNotExist();
+    }
+
+    @Test
+    void aSlideOfAVariantThatDoesNotRunIsLeftOut() throws IOException {
+        Ran ran = run(file(VARIANTS + "slides: [{ state: 1s }]"), "--variant", "slow");
+        assertThat(ran.err()).contains("this slide is left out");
+        assertThat(chart("slide-1.png")).doesNotExist();
+    }
+
+    @Test
+    void namesAndLabelsStayTextInMermaid() throws IOException {
+        run(
+                file(
+                        "slides: [{ title: \"a; <b> %%\", arrows: [end 0s], messages: { AppendEntries: \"wrap: #1\" } }]"));
+        assertThat(Files.readString(chart("slide-1.mmd")))
+                .contains("title a#59; #60;b#62; #37;#37;\n", " as end\n", "wrap#58; #35;1");
+    }
+
+    @Test
+    void theLineOfDetailsCanBeCopied() throws IOException {
+        String line = run(file(VARIANTS), "--details")
+                .out()
+                .lines()
+                .filter(one -> one.startsWith("slides: "))
+                .findFirst()
+                .orElseThrow();
+        assertThat(run(file(VARIANTS + line)).out()).contains("ann write x=7", "ann write x=8");
+    }
+}
