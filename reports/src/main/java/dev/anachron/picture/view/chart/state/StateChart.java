@@ -70,10 +70,13 @@ public final class StateChart extends AbstractChart implements Chart {
                         variants.size() > 1 ? judged.variant().name() + ": " : ""))
                 .toList();
         Rows first = all.get(0);
+        String legend = first.board.legend()
+                + (all.stream().anyMatch(Rows::cut)
+                        ? "; only a part of each node's data fits"
+                        : "");
         StatesAtMoment last = first.stills.get(first.stills.size() - 1);
         return figure(
-                new Figure.Heading(
-                        "", first.board.legend(), described(first.board, last, first.nodes), ""),
+                new Figure.Heading("", legend, described(first.board, last, first.nodes), ""),
                 all,
                 momentsNanos.stream().map(at -> "at " + SimTime.span(at)).toList());
     }
@@ -89,6 +92,14 @@ public final class StateChart extends AbstractChart implements Chart {
                     .limit(NODES_AT_MOST)
                     .toList();
             return new Rows(board, stills, nodes, prefix);
+        }
+
+        boolean cut() {
+            int most = COLUMNS / stills.size();
+            return stills.stream()
+                    .anyMatch(still -> nodes.stream()
+                            .anyMatch(node -> board.tiles(still, node, most + 1).size()
+                                    > board.tiles(still, node, most).size()));
         }
     }
 
