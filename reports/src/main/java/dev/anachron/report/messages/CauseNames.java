@@ -30,15 +30,16 @@ public final class CauseNames {
 
     static List<Operation> requests(Judged judged, String client) {
         return judged.run().history().operations().stream()
-                .filter(one -> one.client().name().equals(client))
+                .filter(one -> one.client().owner().name().equals(client))
                 .toList();
     }
 
-    /** The name with the fewest digits that finds it. */
+    /** The name of a request or an election, with the fewest digits that find it. */
     public static Name of(Judged judged, Cause cause) {
-        Name exact = cause instanceof Cause.OfRequest one
-                ? new Name(one.request().client().name(), one.request().invokedNanos())
-                : new Name(Name.ELECTION, ((Cause.OfElection) cause).atNanos());
+        String who = cause instanceof Cause.OfRequest one
+                ? one.request().client().owner().name()
+                : Name.ELECTION;
+        Name exact = new Name(who, cause.fromNanos());
         return Stream.of(SimTime.MILLI, SimTime.MICRO)
                 .flatMap(
                         unit -> Stream.of(0L, unit).map(up -> (exact.atNanos() / unit * unit) + up))
@@ -48,10 +49,10 @@ public final class CauseNames {
                 .orElse(exact);
     }
 
-    /** {@code ann write x=1, sent at 1.000 s} */
+    /** {@code ann write x=1, at 1.000 s} */
     static String text(Cause cause) {
         return cause instanceof Cause.OfRequest one
                 ? one.request().text() + ", at " + SimTime.moment(one.request().invokedNanos())
-                : "the election at " + SimTime.moment(((Cause.OfElection) cause).atNanos());
+                : "the election at " + SimTime.moment(cause.fromNanos());
     }
 }

@@ -31,15 +31,23 @@ public final class MermaidText {
             diagrams.get(i)
                     .arrows()
                     .forEach(arrow -> text.append("    p" + parties.indexOf(arrow.from())
-                            + (arrow.arrived() ? "->>" : "-x") + "p" + parties.indexOf(arrow.to())
+                            + (head(arrow)) + "p" + parties.indexOf(arrow.to())
                             + ": "
                             + escaped(arrow.label()) + "\n"));
         }
         return text.toString();
     }
 
+    private static String head(Arrow arrow) {
+        return switch (arrow.fate()) {
+            case DELIVERED -> "->>";
+            case LOST -> "-x";
+            case UNDER_WAY -> "-->";
+        };
+    }
+
     /** Mermaid reads markup, comments and {@code wrap:} in a text, but not in its codes for characters. */
-    static String escaped(String text) {
+    private static String escaped(String text) {
         StringBuilder safe = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -3,6 +3,7 @@ package dev.anachron.cli.run;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.CauseNames;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.SlideContent;
@@ -39,6 +40,8 @@ final class SlideLines {
     static Optional<String> automatic(Report report) {
         Judged main = report.main();
         List<String> names = DiagramChoice.of(main, report.summary()).stream()
+                .filter(cause ->
+                        cause instanceof Cause.OfRequest || cause instanceof Cause.OfElection)
                 .map(cause -> CauseNames.of(main, cause).text())
                 .toList();
         String variant = main.variant().name();
