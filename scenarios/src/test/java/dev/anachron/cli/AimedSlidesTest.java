@@ -98,6 +98,27 @@ class AimedSlidesTest {
                 .doesNotContain("x=8");
     }
 
+    /** The page of a long run has the states of only some stretches. */
+    @Test
+    void aStateIsRightOutsideThePlayersWindows() throws IOException {
+        Path file = Files.writeString(folder.resolve("long.yaml"), """
+                duration: 60s
+                cluster: { protocol: quorum, nodes: 3, settings: { write-quorum: 3 } }
+                clients:
+                  - { name: ann }
+                  - { name: c, workload: { register: { keys: 1, reads: 100% } }, rate: 400/s }
+                script:
+                  - { at: 1s, client: ann, write: { x: 7 } }
+                  - { at: 40s, client: ann, write: { x: 8 } }
+                  - { at: 45s, client: ann, write: { x: 9 } }
+                slides: [{ state: 42s }]
+                """);
+        run(file.toString());
+        assertThat(Files.readString(chart("slide-1.svg")))
+                .contains("x = 8")
+                .doesNotContain("x = 7", "x = 9");
+    }
+
     @Test
     void theKeyChangesNoResult() throws IOException {
         run(file(""));
@@ -132,7 +153,7 @@ class AimedSlidesTest {
 
     @Test
     void laterCommandsRenewAndRemoveTheFiles() throws IOException {
-        run(file("slides: [{ arrows: ann 1s }]"));
+        run(file("slides: [{ arrows: ann 1s }, { state: 2s }]"));
         String mermaid = Files.readString(chart("slide-1.mmd"));
         Ran.of("report", out(), "--charts", "none");
         assertThat(chart("slide-1.mmd")).doesNotExist();

@@ -127,8 +127,8 @@ public record Figure(
     }
 
     /** A figure with lanes and a bare x axis, as a part of a slide. */
-    public Drawing flat(double height) {
-        return FigureLayout.flat(this, height);
+    public Drawing flat(double width, double height) {
+        return FigureLayout.flat(this, width, height);
     }
 
     /** The figure without its heading, legible on a phone. */

@@ -59,8 +59,8 @@ final class FigureLayout {
     }
 
     /** The figure without its heading, in simple marks, which a slide can move. */
-    static Drawing flat(Figure figure, double height) {
-        Drawing drawing = new FigureLayout(figure, new Box(0, 0, WIDTH, height)).drawing(0, "");
+    static Drawing flat(Figure figure, double width, double height) {
+        Drawing drawing = new FigureLayout(figure, new Box(0, 0, width, height)).drawing(0, "");
         List<Mark> marks = new ArrayList<>();
         List<Text> texts = new ArrayList<>(drawing.texts());
         for (Mark mark : drawing.marks()) {
