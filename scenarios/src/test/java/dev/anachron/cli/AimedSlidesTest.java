@@ -182,6 +182,20 @@ class AimedSlidesTest {
     }
 
     @Test
+    void mermaidSaysThatACopyCameAfterTheRead() throws IOException {
+        Ran ran = run("profile-reload", "--set", "slides=[{ arrows: [user 1s, user 1.2s] }]");
+        assertThat(ran.err()).doesNotContain("has no effect");
+        assertThat(Files.readString(chart("slide-1.mmd"))).contains("(received later, at 1.9");
+    }
+
+    @Test
+    void tooManyArrowsGiveANotice() throws IOException {
+        Ran ran = run(file("slides: [{ arrows: [election 0s, ann 1s, ann 2s, end 2s] }]"));
+        assertThat(ran.err()).contains("too many arrows", "Name fewer requests");
+        assertThat(chart("slide-1.png")).exists();
+    }
+
+    @Test
     void theLineOfDetailsCanBeCopied() throws IOException {
         String line = run(file(VARIANTS), "--details")
                 .out()

@@ -1,12 +1,13 @@
 package dev.anachron.report.messages;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 
 import java.util.List;
 
 /** The arrows of a slide as a sequence diagram of Mermaid, for editing. */
 public final class MermaidText {
-    private static final String PLAIN = " .,=()[]'/+-_?!@";
+    private static final String PLAIN = " .,=()[]'\"/+-_?!@";
 
     private MermaidText() {}
 
@@ -28,14 +29,28 @@ public final class MermaidText {
                 text.append("    Note over p0,p" + (parties.size() - 1) + ": "
                         + escaped(slide.variants().get(i).variant().name()) + "\n");
             }
-            diagrams.get(i)
-                    .arrows()
-                    .forEach(arrow -> text.append("    p" + parties.indexOf(arrow.from())
-                            + (head(arrow)) + "p" + parties.indexOf(arrow.to())
-                            + ": "
-                            + escaped(arrow.label()) + "\n"));
+            List<Arrow> arrows = diagrams.get(i).arrows();
+            for (Arrow arrow : arrows) {
+                text.append("    p" + parties.indexOf(arrow.from()) + head(arrow) + "p"
+                        + parties.indexOf(arrow.to()) + ": "
+                        + escaped(arrow.label() + late(arrow, arrows)) + "\n");
+            }
         }
         return text.toString();
+    }
+
+    /** Mermaid's arrows cannot cross, so one that is overtaken says when it was received. */
+    private static String late(Arrow arrow, List<Arrow> all) {
+        boolean overtaken = all.stream()
+                .anyMatch(other -> other.sent().id() > arrow.sent().id()
+                        && ((other.from().equals(arrow.to())
+                                        && other.sentNanos() < arrow.handledNanos())
+                                || (other.to().equals(arrow.to())
+                                        && other.fate() == Arrow.Fate.DELIVERED
+                                        && other.handledNanos() < arrow.handledNanos())));
+        return overtaken && arrow.fate() == Arrow.Fate.DELIVERED
+                ? " (received later, at " + SimTime.moment(arrow.handledNanos()) + ")"
+                : "";
     }
 
     private static String head(Arrow arrow) {

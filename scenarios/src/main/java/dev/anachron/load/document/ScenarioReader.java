@@ -74,7 +74,7 @@ public final class ScenarioReader {
                     ToldReader.SLIDES,
                     Syntax.oneOrMore(Syntax.keys(SlidesReader.DECLARED)),
                     "Pictures of chosen requests, elections or moments, written as charts/slide-1.png and so on.",
-                    "[{ title: The write, arrows: [ann 1s] }]"),
+                    "[{ title: The election, arrows: [election 0s] }]"),
             new Key(
                     "tags",
                     Syntax.oneOrMore(Syntax.single()),

@@ -2,6 +2,7 @@ package dev.anachron.load.variant;
 
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
@@ -41,7 +42,10 @@ public final class Ineffective {
         List<Undone> found = new ArrayList<>();
         for (int i = 0; i < sets.size() && !variants.isEmpty(); i++) {
             Entry change = SetOption.parse(sets.get(i), new Problems());
-            if (change == null || isReplaced(change, i) || change.key().startsWith("variants.")) {
+            if (change == null
+                    || isReplaced(change, i)
+                    || change.key().startsWith("variants.")
+                    || change.key().startsWith(ToldReader.SLIDES)) {
                 continue;
             }
             List<String> others = new ArrayList<>(sets);
