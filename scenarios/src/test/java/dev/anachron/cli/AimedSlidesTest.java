@@ -2,6 +2,21 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.SecondLook;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.page.HighlightSelector;
+import dev.anachron.player.StatesAtMoment;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,23 +115,24 @@ class AimedSlidesTest {
 
     /** The page of a long run has the states of only some stretches. */
     @Test
-    void aStateIsRightOutsideThePlayersWindows() throws IOException {
-        Path file = Files.writeString(folder.resolve("long.yaml"), """
-                duration: 60s
-                cluster: { protocol: quorum, nodes: 3, settings: { write-quorum: 3 } }
-                clients:
-                  - { name: ann }
-                  - { name: c, workload: { register: { keys: 1, reads: 100% } }, rate: 400/s }
-                script:
-                  - { at: 1s, client: ann, write: { x: 7 } }
-                  - { at: 40s, client: ann, write: { x: 8 } }
-                  - { at: 45s, client: ann, write: { x: 9 } }
-                slides: [{ state: 42s }]
-                """);
-        run(file.toString());
-        assertThat(Files.readString(chart("slide-1.svg")))
-                .contains("x = 8")
-                .doesNotContain("x = 7", "x = 9");
+    void aStateIsRightOutsideThePlayersWindows() throws Exception {
+        String yaml = """
+                duration: 200s
+                cluster: { protocol: raft, nodes: 3 }
+                clients: [{ name: c, workload: register, rate: 400/s }]
+                slides: [{ state: 150s }]
+                """;
+        Scenario scenario = ScenarioLoader.load(new Source("long.yaml", yaml), Overrides.NONE)
+                .scenario();
+        Judged judged = Judgement.check(Runs.simulate(
+                        scenario, (setup, seed) -> Simulation.of(setup, seed).run(), Progress.NONE))
+                .get(0);
+        long at = SimTime.seconds(150);
+        assertThat(HighlightSelector.shown(judged, 1).contain(at)).isFalse();
+        Report report = Runs.shown(new Report(scenario, 1, "", "", List.of(judged)));
+        Run whole = SecondLook.watched(judged.run(), judged.variant().setup(), nanos -> true);
+        assertThat(StatesAtMoment.of(report.main().run(), List.of(at)))
+                .isEqualTo(StatesAtMoment.of(whole, List.of(at)));
     }
 
     @Test
