@@ -21,7 +21,7 @@
 @if(!page.imprint().recorded())@template.setup(page = page)@endif
 </header>
 <main>
-@template.aimed(page = page)
+@template.slides(page = page)
 @template.overview(page = page)
 @template.numbers(table = page.table(), seed = page.imprint().seed())
 @for(var variant : ForSupport.of(page.variants()))

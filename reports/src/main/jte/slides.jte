@@ -1,10 +1,10 @@
 @import dev.anachron.page.PageView
 @import dev.anachron.picture.render.Svg
 @param PageView page
-@if(!page.slides().aimed().isEmpty())
+@if(!page.slides().of("").isEmpty())
 <section id="slides" class="run-part">
 <h2>Slides</h2>
-@for(var one : page.slides().aimed())
+@for(var one : page.slides().of(""))
 <figure class="chart">$unsafe{Svg.render(one.slide().drawing(), one.name())}</figure>
 @endfor
 </section>
