@@ -51,6 +51,9 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static final String WARNING = "warning";
     private static final String OPEN = "open";
 
+    /** These measure an amount, so one addition of 50 must not read as 50 additions. */
+    private static final List<String> SUMS = List.of("lost-additions", "surplus-additions");
+
     private static final Pattern BEFORE_UNIT = Pattern.compile("(\\d) (m?s\\b|%)");
 
     /** Keeps numbers and their units on one line. */
@@ -160,6 +163,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         double value = Findings.compared(judged, subject);
         if (Double.isNaN(value)
                 || subject.equals(MeasureWords.MONEY)
+                || (value > 0 && SUMS.contains(subject))
                 || ResultSentences.promise(judged, subject).isPresent()) {
             long back = subject.equals("stale-reads") ? SimilarViolations.back(judged) : 0;
             return back > 0
