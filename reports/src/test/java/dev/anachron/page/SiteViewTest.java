@@ -3,7 +3,6 @@ package dev.anachron.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.SiteView.Entry;
-import dev.anachron.picture.view.chart.SampleMessages;
 import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import java.util.List;
@@ -13,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class SiteViewTest {
     @Test
     void aCardHasAPictureOnWhichSomethingIsToBeSeen() {
-        assertThat(card(SampleMessages.undisturbedMessages()).thumbnail().alt())
-                .startsWith("A space-time diagram: ");
+        assertThat(card(SampleRuns.wrongClocks()).thumbnail().alt())
+                .startsWith("How far each wrong clock was ahead of true time: ");
         assertThat(card(SampleRuns.empty()).thumbnail().data()).isEmpty();
     }
 

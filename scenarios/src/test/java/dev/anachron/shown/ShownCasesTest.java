@@ -65,18 +65,18 @@ class ShownCasesTest {
     @CsvSource(delimiter = '|', textBlock = """
             cure-picture    | sticky | ARROWS | c2 reads       | c1 adds
             saved           | base   | LOGS   | n1             | saved
-            arrow-wrong-way | base   | OUTAGE | n3             | ; 305 ms on the network
+            arrow-wrong-way | base   | MESSAGES | Get x; Get x; has nil, 302 ms | Get x, 30
             backwards       | base   | ARROWS | went back!     | old!
             nobody-waited   | base   | STEPS  | ida: read x    | no answer
-            typical-write   | base   | ARROWS | in 110 ms      | in 8 ms
-            typical-read    | base   | ARROWS | fan reads      | referee writes
-            asked-not-expected | base | ARROWS | us reads 46   | us reads 15
+            typical-write   | base   | MESSAGES | ok (110 ms)  | (8 ms)
+            typical-read    | base   | MESSAGES | fan; n1      | write x
+            asked-not-expected | base | MESSAGES | read likes → 46 | → 15
             added-once      | base   | STEPS  | n1 got it       | Stale!
             pre-votes       | base   | OUTAGE | asks for pre-votes | asks for votes
             both-sides      | base   | OUTAGE | west           | read quorum
-            last-read       | base   | ARROWS | east reads 31  | adds 1
+            last-read       | base   | MESSAGES | read likes → 31 | west
             survived        | base   | ARROWS | 3.937 s        | 1.755 s
-            compared-replies | base  | ARROWS | reads 4 in 30 ms | from n1
+            compared-replies | base  | MESSAGES | read x → 4 (30 ms) | from n1
             self-promotion  | base   | ARROWS | n2 takes over without 15 | elected
             cache           | base   | STEPS  | Stale!         | no answer
             """)
@@ -92,9 +92,9 @@ class ShownCasesTest {
     @ParameterizedTest(name = "{0}, about {1}")
     @CsvSource(delimiter = '|', textBlock = """
             cost-hides-loss     | throughput       | Why it was violated | VERSIONS | The throughput was
-            cost-hides-loss     | latency.read.p50 | Why it was violated | OUTAGE   | The median read
+            cost-hides-loss     | latency.read.p50 | Why it was violated | MESSAGES | The median read
             available-but-stale | availability     | Why it was violated | OUTAGE   | Clients were served 100 %
-            available-but-stale | latency.read.p50 | What was waited for | OUTAGE   | The median read
+            available-but-stale | latency.read.p50 | What was waited for | MESSAGES | The median read
             """)
     void storyPictureAndLeadingSentenceAreChosenSeparately(
             String file, String about, String story, PictureKind picture, String lead)

@@ -228,46 +228,6 @@ class ChartsTest {
     }
 
     @Test
-    void messagesAroundTheFirstFault() {
-        assertThat(chart("messages").draw(SampleMessages.messages()).text()).isEqualTo("""
-                        title: Who said what to whom · base
-                        subtitle: 3 messages from 1.500000s to 2.500000s, 1 lost
-                        alt: A space-time diagram: 3 messages from 1.500000s to 2.500000s, 1 lost.
-                        x: time [s] linear 1.5 .. 2.5
-                        y: lanes n1, n2, n3
-                        band: 2 .. 2.5 partition n1 | n2 n3
-                        ways "Beat" second
-                          1.99 0 to 2.01 2
-                        ways "still under way" down dashed
-                          2.4 2 to 2.5 1
-                        ways mark dashed
-                          2.02 0 to 2.025 0.5
-                        points down circle
-                          2.01 2
-                        points "lost" mark cross
-                          2.025 0.5
-                        """);
-    }
-
-    /** Where nothing went wrong, a picture of the time before the first message would be empty. */
-    @Test
-    void withoutAFaultItBeginsWithTheFirstMessage() {
-        assertThat(chart("messages")
-                        .draw(SampleMessages.undisturbedMessages())
-                        .x()
-                        .text())
-                .isEqualTo("time [s] linear 1.4 .. 1.9");
-    }
-
-    /** Many messages, and so a shorter time. */
-    @Test
-    void aPictureOfMessagesHasRoomForSixty() {
-        Figure figure = chart("messages").draw(SampleMessages.manyMessages());
-        assertThat(figure.x().text()).isEqualTo("time [s] linear 1.98 .. 2.02");
-        assertThat(figure.subtitle()).startsWith("40 messages");
-    }
-
-    @Test
     void aSlowClockLengthensALease() {
         assertThat(chart("leases").draw(SampleRuns.leases()).text()).isEqualTo("""
                 title: Who relied on a lease · base
@@ -387,7 +347,6 @@ class ChartsTest {
                         "every clock was true",
                         "no node relied on a lease",
                         "no client asked for anything",
-                        "no message was sent in this time",
                         "",
                         "no node had any data yet");
     }

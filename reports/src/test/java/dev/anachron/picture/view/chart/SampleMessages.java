@@ -4,7 +4,6 @@ import static dev.anachron.picture.view.chart.SampleParts.Beat;
 import static dev.anachron.picture.view.chart.SampleParts.N1;
 import static dev.anachron.picture.view.chart.SampleParts.N2;
 import static dev.anachron.picture.view.chart.SampleParts.N3;
-import static dev.anachron.picture.view.chart.SampleParts.fault;
 import static dev.anachron.picture.view.chart.SampleParts.finding;
 import static dev.anachron.picture.view.chart.SampleParts.judged;
 import static dev.anachron.picture.view.chart.SampleParts.operation;
@@ -24,49 +23,15 @@ import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.NodeState.Meaning;
-import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /** Made-up runs with messages and entries between nodes. */
 public final class SampleMessages {
     private SampleMessages() {}
-
-    /** Around a cut at 2 s: one message before, one that arrives, one that is lost, one that is held. */
-    public static Judged messages() {
-        Beat beat = new Beat();
-        List<TraceEvent> events = List.of(
-                new TraceEvent.Sent(SimTime.millis(1_400), 1, N1, N2, beat),
-                new TraceEvent.Delivered(
-                        SimTime.millis(1_401), SimTime.millis(1_401), 1, N1, N2, beat),
-                new TraceEvent.Sent(SimTime.millis(1_990), 2, N1, N3, beat),
-                new TraceEvent.Sent(SimTime.millis(1_995), 3, N2, N2, beat),
-                new TraceEvent.Delivered(
-                        SimTime.millis(2_010), SimTime.millis(2_010), 2, N1, N3, beat),
-                new TraceEvent.Sent(SimTime.millis(2_020), 4, N1, N2, beat),
-                new TraceEvent.Dropped(
-                        SimTime.millis(2_025),
-                        4,
-                        N1,
-                        N2,
-                        beat,
-                        "partition",
-                        new Disturbance(Disturbance.Effect.LOST, TraceEvent.NO_FAULT)),
-                new TraceEvent.Sent(SimTime.millis(2_400), 5, N3, N1, beat),
-                new TraceEvent.Delivered(
-                        SimTime.millis(2_600), SimTime.millis(2_600), 5, N3, N1, beat));
-        return judged("base", List.of(), events, List.of(fault(2, 6, "partition n1 | n2 n3")));
-    }
-
-    /** The same without the cut. */
-    public static Judged undisturbedMessages() {
-        return judged(
-                "base", List.of(), messages().run().trace().events().stream().toList(), List.of());
-    }
 
     /**
      * n1 knows its second entry to be committed; then the network splits, and n2 comes to lead with
@@ -190,14 +155,5 @@ public final class SampleMessages {
 
     private static TraceEvent noted(long atMillis, NodeId node, Fact fact) {
         return new TraceEvent.Noted(SimTime.millis(atMillis), node, fact);
-    }
-
-    /** One each millisecond, and a fault at 2 s. */
-    public static Judged manyMessages() {
-        List<TraceEvent> events = LongStream.range(0, 4_000)
-                .mapToObj(at -> (TraceEvent)
-                        new TraceEvent.Sent(SimTime.millis(at) + 1, at, N1, N2, new Beat()))
-                .toList();
-        return judged("base", List.of(), events, List.of(fault(2, 6, "partition n1 | n2 n3")));
     }
 }

@@ -1,0 +1,220 @@
+package dev.anachron.shown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import dev.anachron.engine.Simulation;
+import dev.anachron.library.Library;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.page.MessageSlides;
+import dev.anachron.page.PageView;
+import dev.anachron.page.Slides;
+import dev.anachron.picture.view.PictureKind;
+import dev.anachron.picture.view.Slide;
+import dev.anachron.report.Report;
+import dev.anachron.report.messages.Cure;
+import dev.anachron.report.messages.DiagramChoice;
+import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.store.TraceStores;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the space-time diagrams of some scenarios must say. */
+@Tag("slow")
+class DiagramCasesTest {
+    private static final String TWO_CURES = """
+            variants:
+              asking: { cluster.settings.reads: read-index, expect: { linearizable: holds } }
+              leasing: { cluster.settings.reads: lease, expect: { linearizable: holds } }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            disk-cost      | disk write: 20ms & disk 20 ms; disk 20 ms; disk 20 ms
+            frozen-replica | n2; paused & N=3, R=2, W=2 & n1 waited for 2 of the replicas
+            one-write      | write picture="new": ok & Replicate picture="new"; Replicate picture="new", 30 ms
+            redirect       | reads at level session & read booking → 7 & behind; retry
+            short-pause    | Raft · 3 nodes & election-timeout: 1500ms–2s & n1; paused & unread for 677 ms
+            log-repair     | S2; log 3 3 4; log 3 3 5 6 & refused & S1: its log lacked & S2: its log had an entry of another term
+            """)
+    void theDiagramSays(String name, String phrases) throws Exception {
+        Report report = Shown.ofFile("diagram-" + name).report();
+        assertThat(Shown.words(messages(report).drawing())).contains(phrases.split(" & ", -1));
+        DiagramsAreTrueTest.check(name, report);
+    }
+
+    @Test
+    void theFirstPictureNamesARedirect() throws Exception {
+        assertThat(Shown.words(
+                        Shown.ofFile("diagram-redirect").page().shown().glance().drawing()))
+                .contains("ines first asked n2", "behind, but n1 answered");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disk-cost", "frozen-replica", "short-pause"})
+    void theFirstPictureOfOneRequestIsADiagram(String name) throws Exception {
+        assertThat(Shown.ofFile("diagram-" + name).page().shown().glance().kind())
+                .isEqualTo(PictureKind.MESSAGES);
+    }
+
+    @Test
+    void theFirstPictureIsNoDiagramIfTheLeaderChanged() throws Exception {
+        // With the usual timeout, the same pause costs n1 its lead.
+        Shown shown = Shown.ofFile(
+                "diagram-short-pause", "cluster.settings.election-timeout=150ms..300ms");
+        assertThat(shown.report().main().dossier().timeline().leaderships()).hasSizeGreaterThan(1);
+        assertThat(shown.page().shown().glance().kind()).isNotEqualTo(PictureKind.MESSAGES);
+        assertThat(shown.page().shown().glance().drawing().texts()).isNotEmpty();
+    }
+
+    @Test
+    void aRequestThatFollowsAnotherAtOnceHasItsLabel() throws Exception {
+        DiagramsAreTrueTest.check("optimistic-save", ofCatalogue("optimistic-save"));
+    }
+
+    @Test
+    void aRunWithoutRequestsShowsAnElection() throws Exception {
+        Report report =
+                Shown.of("duration: 1s\ncluster: { protocol: raft, nodes: 3 }").report();
+        assertThat(Shown.words(messages(report).drawing()))
+                .contains("candidate", "leader", "RequestVote term 1", "vote: yes");
+    }
+
+    @Test
+    void logicalClocksKeepTheirTimes() throws Exception {
+        assertThat(Shown.words(messages(ofCatalogue("logical-clocks")).drawing()))
+                .contains("Letter at 3", "; 1; 1; 1; 2; 2; 3; 3; 4; ");
+    }
+
+    @Test
+    void aFailureStandsBesideItsCure() throws Exception {
+        Slide slide = sideBySide(PageView.of(ofCatalogue("dethroned-leader"), film -> ""))
+                .orElseThrow();
+        assertThat(Shown.words(slide.drawing()))
+                .containsSubsequence(
+                        "reads: local; ",
+                        "stale reads",
+                        "reads: read-index; ",
+                        "0 stale reads, but an outage")
+                .containsSubsequence(
+                        "write x=3: ok", "read x → 1, stale", "read x: no answer", "write x=3: ok");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', asking", "'answer: [\"Yes, but not with {leasing}.\"]', leasing"})
+    void theCureIsTheAuthorsOrElseTheFirst(String answer, String cure) throws Exception {
+        Shown shown = staleRead(TWO_CURES + answer);
+        assertThat(sideBySide(shown.page()).orElseThrow().source())
+                .endsWith("‘local’ and ‘" + cure + "’");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "'variants: { slower: { network.latency: 12ms } }'"})
+    void withoutACureNothingStandsSideBySide(String variants) throws Exception {
+        Shown shown = staleRead(variants);
+        assertThat(shown.report().summary().variant(shown.report().main()).violated())
+                .isTrue();
+        assertThat(sideBySide(shown.page())).isEmpty();
+    }
+
+    @Test
+    void halvesThatAreAlikeDoNotStandSideBySide() throws Exception {
+        // The transactions differ only in a last step, for which a label has no room.
+        Shown shown = Shown.of("""
+                duration: 300ms
+                cluster: { protocol: transactions, nodes: [db], settings: { isolation: snapshot-isolation, initially: 1 } }
+                network: { latency: 1ms }
+                clients: [{ name: alice }, { name: bob }]
+                script:
+                  - { at: 10ms, client: alice, transaction: [read alice, read bob, only if sum >= 2, write alice=0] }
+                  - { at: 11ms, client: bob, transaction: [read alice, read bob, only if sum >= 2, write bob=0] }
+                expect: { serializable: violated }
+                variants:
+                  apart:
+                    script.2.transaction: [read alice, read bob, only if sum >= 2, write carol=0]
+                    expect: { serializable: holds }
+                """);
+        assertThat(Cure.of(shown.report())).isPresent();
+        assertThat(sideBySide(shown.page())).isEmpty();
+    }
+
+    @Test
+    void aTraceInAFileGivesTheSameDiagrams() throws Exception {
+        Report inMemory = staleRead(TWO_CURES).report();
+        try (TraceStores stores = new TraceStores(folder, 0)) {
+            Report stored = report(inMemory.scenario(), Runs.Simulator.keeping(stores));
+            assertThat(stored.main().run().trace().events().getClass().getSimpleName())
+                    .isEqualTo("TraceFile");
+            assertThat(messages(stored)).isEqualTo(messages(inMemory));
+            assertThat(sideBySide(PageView.of(stored, film -> "")))
+                    .isPresent()
+                    .isEqualTo(sideBySide(PageView.of(inMemory, film -> "")));
+        }
+    }
+
+    @Test
+    void aStoredResultGivesTheSameSlides() throws Exception {
+        Path file = Files.writeString(folder.resolve("cures.yaml"), staleReadText() + TWO_CURES);
+        Path out = folder.resolve("out");
+        String charts = "all";
+        assertThat(Ran.of("run", file.toString(), "--out", out.toString(), "--charts", charts)
+                        .code())
+                .isZero();
+        for (String name : List.of("charts/side-by-side.png", "asking/charts/messages.png")) {
+            byte[] first = Files.readAllBytes(out.resolve(name));
+            Files.delete(out.resolve(name));
+            assertThat(Ran.of("report", out.toString(), "--charts", charts).code())
+                    .isZero();
+            assertThat(out.resolve(name)).hasBinaryContent(first);
+        }
+    }
+
+    private static Shown staleRead(String more) throws Exception {
+        return Shown.of(staleReadText() + more);
+    }
+
+    private static String staleReadText() throws Exception {
+        return Files.readString(Shown.FOLDER.resolve("diagram-cures.yaml"));
+    }
+
+    private static Report ofCatalogue(String name) throws Exception {
+        return report(
+                ScenarioLoader.load(new Library().find(name), Overrides.NONE).scenario(),
+                Simulation::run);
+    }
+
+    private static Report report(Scenario scenario, Runs.Simulator simulator) {
+        return Runs.shown(Runs.report(
+                scenario, simulator, Progress.NONE, judged -> judged, new Runs.Maker("", "")));
+    }
+
+    private static Slide messages(Report report) {
+        MessageDiagram diagram = MessageDiagram.within(
+                MessageDiagram.ARROWS,
+                report.main(),
+                DiagramChoice.of(report.main(), report.summary()),
+                DiagramChoice.essential(report.main(), report.summary()));
+        return MessageSlides.aimed(report, "", List.of(diagram));
+    }
+
+    private static Optional<Slide> sideBySide(PageView page) {
+        return page.slides().of("").stream()
+                .filter(one -> one.name().equals(MessageSlides.SIDE_BY_SIDE))
+                .map(Slides.Named::slide)
+                .findFirst();
+    }
+}
