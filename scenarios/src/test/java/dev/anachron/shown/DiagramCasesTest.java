@@ -141,11 +141,11 @@ class DiagramCasesTest {
                 clients: [{ name: alice }, { name: bob }]
                 script:
                   - { at: 10ms, client: alice, transaction: [read alice, read bob, only if sum >= 2, write alice=0] }
-                  - { at: 11ms, client: bob, transaction: [read alice, read bob, only if sum >= 2, write bob=0] }
+                  - { at: 11ms, client: bob, transaction: [read alice, read bob, only if sum >= 2, write note=0, write bob=0] }
                 expect: { serializable: violated }
                 variants:
                   apart:
-                    script.2.transaction: [read alice, read bob, only if sum >= 2, write carol=0]
+                    script.2.transaction: [read alice, read bob, only if sum >= 2, write note=0]
                     expect: { serializable: holds }
                 """);
         assertThat(Cure.of(shown.report())).isPresent();
