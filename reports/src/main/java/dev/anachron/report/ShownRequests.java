@@ -22,7 +22,7 @@ public final class ShownRequests {
     private static final int TENTH = 10;
 
     /** The questions about the end of a run, which its last read answers. */
-    private static final List<String> OF_END = List.of(
+    static final List<String> OF_END = List.of(
             NothingLost.NAME,
             "convergence",
             "durability",

@@ -111,7 +111,7 @@ class DiagramCasesTest {
                         "reads: read-index; ",
                         "0 stale reads, but an outage")
                 .containsSubsequence(
-                        "write x=3: ok", "read x → 1, stale", "read x: no answer", "write x=3: ok");
+                        "write x=3: ok", "read x → 1, stale", "write x=3: ok", "read x: no answer");
     }
 
     @ParameterizedTest
