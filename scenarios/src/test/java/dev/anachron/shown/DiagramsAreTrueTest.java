@@ -19,6 +19,7 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
@@ -205,7 +206,10 @@ class DiagramsAreTrueTest {
             List<Segment> solid = new ArrayList<>();
             List<Position> crosses = new ArrayList<>();
             for (Mark mark : drawing.marks()) {
-                if (mark instanceof Mark.Lines some && some.style() instanceof Style.Paint paint) {
+                // Faint lines are lanes, or tie a label to its arrow.
+                if (mark instanceof Mark.Lines some
+                        && some.style() instanceof Style.Paint paint
+                        && paint.role() != Role.FAINT) {
                     some.lines().stream()
                             .filter(line -> line.y() != line.endY())
                             .forEach(lines::add);

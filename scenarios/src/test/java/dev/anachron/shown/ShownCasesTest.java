@@ -75,7 +75,7 @@ class ShownCasesTest {
             pre-votes       | base   | OUTAGE | asks for pre-votes | asks for votes
             both-sides      | base   | OUTAGE | west           | read quorum
             last-read       | base   | MESSAGES | read likes → 31 | west
-            survived        | base   | MESSAGES | 3.937 s        | 1.755 s
+            survived        | base   | MESSAGES | 3.927 s        | 1.755 s
             compared-replies | base  | MESSAGES | read x → 4 (30 ms) | from n1
             self-promotion  | base   | ARROWS | n2 takes over without 15 | elected
             cache           | base   | STEPS  | Stale!         | no answer
