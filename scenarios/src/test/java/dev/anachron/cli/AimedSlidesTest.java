@@ -70,6 +70,7 @@ class AimedSlidesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             { arrows: [anne 1s] }                      | s.yaml:10:21: | unknown client 'anne'
             { arrows: [n1 1s] }                        | s.yaml:10:21: | unknown client 'n1'
+            { arrows: [zzzzzz 1s] }                    | s.yaml:10:21: | for an election, write
             { arrows: [ann] }                          | s.yaml:10:21: | for example ann 1s
             { arrows: [] }                             | s.yaml:10:12: | the list is empty
             { arrow: [ann 1s] }                        | s.yaml:10:12: | 'arrows'
@@ -111,6 +112,58 @@ class AimedSlidesTest {
         assertThat(Files.readString(chart("slide-1.svg")))
                 .contains("x=7", "base: n1", "slow: n3")
                 .doesNotContain("x=8");
+    }
+
+    @Test
+    void aNodeWithoutAValueHasItsRowAndARequestHasThePicturesWords() throws IOException {
+        String yaml = """
+                duration: 3s
+                cluster: { protocol: quorum, nodes: 3, settings: { read-quorum: 1, write-quorum: 1 } }
+                clients: [{ name: ann, sees: n1 }, { name: bob, sees: n3 }]
+                script: [{ at: 1s, client: ann, write: { x: 1 } }, { at: 2s, client: bob, read: x }]
+                faults: [{ at: 500ms, for: 1s, crash: n3 }]
+                variants: { cure: { cluster.settings.read-quorum: 3 } }
+                slides:
+                  - { state: 1.2s }
+                  - { arrows: bob 2s, variants: [base, cure] }
+                  - { arrows: ann 1s, messages: { Repair: copy } }
+                """;
+        Ran ran = run(Files.writeString(folder.resolve("q.yaml"), yaml).toString());
+        assertThat(Files.readString(chart("slide-1.svg"))).contains(">n3<", ">no data<", ">down<");
+        assertThat(ran.out()).contains("bob read x → nothing, stale, at 2.000 s");
+        assertThat(Files.readString(chart("slide-2.mmd")))
+                .contains("Note over p0: read x → nothing, stale", "R=3")
+                .doesNotContain("nil");
+        assertThat(ran.err()).contains("slide-3: 'messages' names 'Repair'");
+    }
+
+    @Test
+    void aRowSaysWhoLeadsAndThatItsLogIsCut() throws IOException {
+        Ran ran = run(
+                file(
+                        "slides: [{ state: [1s, 2s, 2.9s] }, { arrows: election 2s }, { arrows: ann 1s, messages: { AppendEntries: a } }]"),
+                "--set",
+                "script=[{ at: 1s, client: ann, write: { x: 1 } }, { at: 1.5s, client: ann, write: { x: 2 } }, { at: 2s, client: ann, write: { x: 3 } }]");
+        assertThat(Files.readString(chart("slide-1.svg"))).contains(">leader<", "… 2@");
+        assertThat(ran.err())
+                .contains("The last election is 'election 50ms'")
+                .doesNotContain("'messages' names");
+    }
+
+    @Test
+    void theOutageOfAStepThatGaveUpIsALowerBound() throws IOException {
+        String yaml = """
+                duration: 8s
+                cluster: { protocol: primary-backup, nodes: 3, settings: { replication: async } }
+                clients: [{ name: ann }, { name: bob, sees: [n2, n3] }]
+                script: [{ at: 2s, client: ann, write: { x: 2 } }, { at: 6s, client: bob, read: x }]
+                faults: [{ at: 1900ms, partition: [[n1, ann], [n2, n3, bob]] }, { at: 2200ms, crash: n1 }]
+                variants: { semi: { cluster.settings.replication: semi-sync } }
+                """;
+        run(Files.writeString(folder.resolve("pb.yaml"), yaml).toString());
+        assertThat(Files.readString(Path.of(out(), "report.html")))
+                .contains("outage took at least 1.0")
+                .doesNotContain("outage took 1.0");
     }
 
     /** The page of a long run has the states of only some stretches. */

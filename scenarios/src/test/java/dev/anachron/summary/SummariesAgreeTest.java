@@ -52,7 +52,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class SummariesAgreeTest {
     static LongStream numbers() {
-        return LongStream.rangeClosed(1, Long.getLong("anachron.summaries", 20));
+        // In 53, the writes of a client fail until the end, while its reads are answered.
+        return LongStream.concat(
+                        LongStream.rangeClosed(1, Long.getLong("anachron.summaries", 20)),
+                        LongStream.of(53))
+                .distinct();
     }
 
     static List<String> names() {
@@ -148,8 +152,13 @@ class SummariesAgreeTest {
     private static void checkLowerBound(
             Judged judged, List<Judged> all, VariantView view, RunTable table) {
         boolean atLeast = judged.measured("unavailable-for").result().atLeast();
+        // The row may show an outage of writes, which has a bound of its own.
+        boolean shownAtLeast = LongestOutage.ofWrites(judged)
+                .or(() -> LongestOutage.of(judged).filter(one -> !OfferedLoad.showsOutages(judged)))
+                .map(LongestOutage::atLeast)
+                .orElse(atLeast);
         assertThat(view.row().longestWait().startsWith("at least"))
-                .isEqualTo(atLeast && all.stream().anyMatch(OfferedLoad::showsOutages));
+                .isEqualTo(shownAtLeast && all.stream().anyMatch(OfferedLoad::showsOutages));
         cell(table, judged, "longest outage")
                 .ifPresent(text -> assertThat(text).isEqualTo(view.row().longestWait()));
         assertThat(view.charts())

@@ -48,11 +48,4 @@ public final class CauseNames {
                 .findFirst()
                 .orElse(exact);
     }
-
-    /** {@code ann write x=1, at 1.000 s} */
-    static String text(Cause cause) {
-        return cause instanceof Cause.OfRequest one
-                ? one.request().text() + ", at " + SimTime.moment(one.request().invokedNanos())
-                : "the election at " + SimTime.moment(cause.fromNanos());
-    }
 }

@@ -1,6 +1,8 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.picture.view.messages.DiagramWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.messages.Cause;
@@ -28,12 +30,21 @@ final class SlideLines {
                     .toList();
             if (!json && slide.drawn() && !files.isEmpty()) {
                 terminal.out().println(slide.title() + ": " + String.join(", ", files));
-                slide.found().forEach(line -> terminal.out().println("  " + line));
+                slide.found().forEach(one -> terminal.out().println("  " + line(slide, one)));
                 terminal.out().flush();
             }
             String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
             slide.notices().forEach(notice -> terminal.err().println(start + notice));
         }
+    }
+
+    private static String line(SlideContent slide, SlideContent.Found found) {
+        DiagramWords words = new DiagramWords(slide.diagrams().get(found.diagram()));
+        String what = found.cause() instanceof Cause.OfRequest one
+                ? one.request().client() + " " + words.of(one.request()).get(1) + ","
+                : "the election";
+        return found.name() + ": " + what + " at "
+                + SimTime.moment(found.cause().fromNanos());
     }
 
     /** Empty if the automatic diagram shows no request and no election. */

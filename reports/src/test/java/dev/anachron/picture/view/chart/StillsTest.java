@@ -51,9 +51,9 @@ class StillsTest {
         assertThat(new StateChart().draw(SampleMessages.lostEntry()).text()).isEqualTo("""
                 title: What each node had when it mattered · base
                 subtitle: framed: the node knows it to be committed; leader-completeness is violated
-                alt: What the nodes had in the end; n1, 1@1 x=1, 2@1 x=2; n2, 1@1 x=1, 2@2 no-op.
+                alt: What the nodes had in the end; n1, 1@1 x=1, 2@1 x=2; n2, 1@1 x=1, 2@2 no-op; n3.
                 x: bare 0 .. 6.2
-                y: lanes n1, n2
+                y: lanes n1, n2, n3
                 band: 0 .. 3 300ms: n1: committed 2@1 write x=2
                 band: 3.2 .. 6.2 600ms: n2: leader in 2
                 cells third 0.94 x 0.7
@@ -63,6 +63,9 @@ class StillsTest {
                   3.7 0 ! "1@1" "x=1"
                   4.7 0 ! "2@1" "x=2"
                   3.7 1 "1@1" "x=1"
+                cells faint 0.94 x 0.7
+                  0.5 2 "no data"
+                  3.7 2 "no data"
                 cells fourth 0.94 x 0.7
                   4.7 1 "2@2" "no-op"
                 """);
@@ -109,6 +112,6 @@ class StillsTest {
     @Test
     void whoDoesNotHaveAnObjectYetStandsThereWithNothing() {
         assertThat(new StateChart().draw(SampleMessages.inversion()).text())
-                .contains("y: lanes n1, n2\n", "\"x = –\"");
+                .contains("y: lanes n1, n2, n3\n", "\"x = –\"");
     }
 }

@@ -61,9 +61,20 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
         long parted = parting.getOrDefault(node, 0L);
         long first = Math.max(1, parted > 0 ? parted - 2 : last(still, node) - columns + 1);
         List<Tile> tiles = new ArrayList<>();
-        log.subMap(first, first + columns)
-                .forEach((slot, entry) -> tiles.add(
-                        tile((int) (slot - first), slot, entry, slot <= still.committed(node))));
+        SortedMap<Long, Entry> shown = log.subMap(first, first + columns);
+        shown.forEach((slot, entry) -> {
+            String id = entry.label().id();
+            String mark = (slot.equals(shown.firstKey()) && slot > log.firstKey() ? "… " : "")
+                    + (id.isEmpty() ? slot + "@" + entry.term() : id)
+                    + (slot.equals(shown.lastKey()) && slot < log.lastKey() ? " …" : "");
+            tiles.add(new Tile(
+                    (int) (slot - first),
+                    Role.coloured(entry.term()), // as on the page
+                    "",
+                    mark,
+                    entry.label().brief(),
+                    slot <= still.committed(node)));
+        });
         if (tiles.isEmpty() && !log.isEmpty()) {
             log.tailMap(log.lastKey()).forEach((end, entry) -> {
                 String version = end + "@" + entry.term();
@@ -81,16 +92,5 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
                 .mapToLong(other -> other.getValue().lastKey())
                 .max()
                 .orElse(0);
-    }
-
-    private static Tile tile(int column, long slot, Entry entry, boolean committed) {
-        String id = entry.label().id();
-        return new Tile(
-                column,
-                Role.coloured(entry.term()), // as on the page
-                "",
-                id.isEmpty() ? slot + "@" + entry.term() : id,
-                entry.label().brief(),
-                committed);
     }
 }

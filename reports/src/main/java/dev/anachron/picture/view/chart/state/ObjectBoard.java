@@ -22,13 +22,14 @@ record ObjectBoard() implements Board {
     @Override
     public List<Tile> tiles(StatesAtMoment still, NodeId node, int columns) {
         List<Tile> tiles = new ArrayList<>();
-        for (String object : chosen(still, columns)) {
+        List<String> objects = chosen(still, columns);
+        for (String object : objects) {
             SortedMap<NodeId, Held> holders = still.objects().get(object);
             if (holders != null && holders.containsKey(node)) {
                 Held held = holders.get(node);
                 boolean newest = held.versions().equals(newest(holders));
                 tiles.add(new Tile(
-                        tiles.size(),
+                        objects.indexOf(object),
                         newest ? Role.UPDATE : Role.DOWN,
                         newest ? "the newest version" : "another version, or none",
                         object + " = "

@@ -16,6 +16,7 @@ import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class StateChart extends AbstractChart implements Chart {
         Rows rows = Rows.of(judged, Decisive.states(judged), "");
         List<String> moments = Decisive.of(judged).stream().map(Decisive::text).toList();
         StatesAtMoment last = rows.stills.get(rows.stills.size() - 1);
-        return figure(heading(judged, rows.board, last, rows.nodes), List.of(rows), moments);
+        return figure(heading(judged, rows.board, last, rows.nodes), List.of(rows), moments, false);
     }
 
     /** The states at moments that an author chose, with the rows of one variant below those of the other. */
@@ -71,14 +72,19 @@ public final class StateChart extends AbstractChart implements Chart {
                 .toList();
         Rows first = all.get(0);
         String legend = first.board.legend()
-                + (all.stream().anyMatch(Rows::cut)
-                        ? "; only a part of each node's data fits"
+                + (all.stream().anyMatch(Rows::cut) ? "; only a part of each node's data fits" : "")
+                + (variants.stream()
+                                .anyMatch(one ->
+                                        one.variant().setup().cluster().nodes().size()
+                                                > NODES_AT_MOST)
+                        ? "; only " + NODES_AT_MOST + " nodes fit"
                         : "");
         StatesAtMoment last = first.stills.get(first.stills.size() - 1);
         return figure(
                 new Figure.Heading("", legend, described(first.board, last, first.nodes), ""),
                 all,
-                momentsNanos.stream().map(at -> "at " + SimTime.span(at)).toList());
+                momentsNanos.stream().map(at -> "at " + SimTime.span(at)).toList(),
+                all.stream().anyMatch(Rows::hasConditions));
     }
 
     /** The nodes of one variant, whose names follow the prefix. */
@@ -87,11 +93,33 @@ public final class StateChart extends AbstractChart implements Chart {
         static Rows of(Judged judged, List<StatesAtMoment> stills, String prefix) {
             Board board = StateChart.board(judged, stills);
             StatesAtMoment last = stills.get(stills.size() - 1);
-            List<NodeId> nodes = judged.variant().setup().cluster().nodes().stream()
-                    .filter(node -> !board.tiles(last, node, COLUMNS).isEmpty())
+            // If not all nodes fit, those with data come first.
+            List<NodeId> all = judged.variant().setup().cluster().nodes();
+            List<NodeId> nodes = all.stream()
+                    .sorted(Comparator.comparing(
+                            node -> board.tiles(last, node, COLUMNS).isEmpty()))
                     .limit(NODES_AT_MOST)
+                    .sorted(Comparator.comparingInt(all::indexOf))
                     .toList();
             return new Rows(board, stills, nodes, prefix);
+        }
+
+        boolean hasConditions() {
+            return stills.stream()
+                    .anyMatch(still -> nodes.stream()
+                            .anyMatch(node -> !still.condition(node).isEmpty()));
+        }
+
+        /** A node's role, or that it is down, stands in the column before its data. */
+        List<Tile> tiles(StatesAtMoment still, NodeId node, int columns, boolean conditions) {
+            List<Tile> tiles = new ArrayList<>(board.tiles(still, node, columns));
+            if (tiles.isEmpty()) {
+                tiles.add(new Tile(0, Role.FAINT, "", "no data", "", false));
+            }
+            if (conditions && !still.condition(node).isEmpty()) {
+                tiles.add(new Tile(-1, Role.FAINT, "", still.condition(node), "", false));
+            }
+            return tiles;
         }
 
         boolean cut() {
@@ -103,11 +131,14 @@ public final class StateChart extends AbstractChart implements Chart {
         }
     }
 
-    private static Figure figure(Figure.Heading heading, List<Rows> all, List<String> moments) {
-        int columns = all.stream()
-                .mapToInt(rows -> columns(rows.board, rows.stills, rows.nodes))
-                .max()
-                .orElseThrow();
+    private static Figure figure(
+            Figure.Heading heading, List<Rows> all, List<String> moments, boolean conditions) {
+        int before = conditions ? 1 : 0;
+        int columns = before
+                + all.stream()
+                        .mapToInt(rows -> columns(rows.board, rows.stills, rows.nodes))
+                        .max()
+                        .orElseThrow();
         Map<Look, List<Cell>> cells = new LinkedHashMap<>();
         List<Figure.Band> bands = new ArrayList<>();
         for (int i = 0; i < moments.size(); i++) {
@@ -115,8 +146,9 @@ public final class StateChart extends AbstractChart implements Chart {
             int row = 0;
             for (Rows rows : all) {
                 for (NodeId node : rows.nodes) {
-                    for (Tile tile : rows.board.tiles(rows.stills.get(i), node, columns)) {
-                        Vertex at = new Vertex(left + tile.column() + 0.5, row);
+                    for (Tile tile :
+                            rows.tiles(rows.stills.get(i), node, columns - before, conditions)) {
+                        Vertex at = new Vertex(left + before + tile.column() + 0.5, row);
                         cells.computeIfAbsent(
                                         new Look(tile.role(), tile.group()),
                                         look -> new ArrayList<>())
@@ -182,6 +214,10 @@ public final class StateChart extends AbstractChart implements Chart {
                 title(judged),
                 List.of(board.legend(), Decisive.broken(judged)),
                 described(board, still, nodes),
-                nodes.isEmpty() ? "no node had any data yet" : "");
+                nodes.stream()
+                                .allMatch(node ->
+                                        board.tiles(still, node, COLUMNS).isEmpty())
+                        ? "no node had any data yet"
+                        : "");
     }
 }

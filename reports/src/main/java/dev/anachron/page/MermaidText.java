@@ -1,18 +1,25 @@
-package dev.anachron.report.messages;
+package dev.anachron.page;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.view.messages.DiagramWords;
+import dev.anachron.report.messages.Arrow;
+import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.report.messages.SlideContent;
+import dev.anachron.spi.Response;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** The arrows of a slide as a sequence diagram of Mermaid, for editing. */
-public final class MermaidText {
+final class MermaidText {
     private static final String PLAIN = " .,=()[]'\"/+-_?!@";
 
     private MermaidText() {}
 
     /** Parties get identifiers of their own, since a name may be a keyword such as {@code end}. */
-    public static String of(SlideContent slide) {
+    static String of(SlideContent slide) {
         List<MessageDiagram> diagrams = slide.diagrams();
         List<NodeId> parties = diagrams.stream()
                 .flatMap(one -> one.lanes().stream())
@@ -27,16 +34,33 @@ public final class MermaidText {
         for (int i = 0; i < diagrams.size(); i++) {
             if (diagrams.size() > 1) {
                 text.append("    Note over p0,p" + (parties.size() - 1) + ": "
-                        + escaped(slide.variants().get(i).variant().name()) + "\n");
+                        + escaped(AimedSlides.difference(
+                                slide.variants().get(i), slide.variants().get(1 - i)))
+                        + "\n");
             }
             List<Arrow> arrows = diagrams.get(i).arrows();
+            DiagramWords words = new DiagramWords(diagrams.get(i));
+            List<Operation> waiting = new ArrayList<>(diagrams.get(i).requests());
             for (Arrow arrow : arrows) {
+                while (!waiting.isEmpty() && waiting.get(0).invokedNanos() <= arrow.sentNanos()) {
+                    text.append(note(waiting.remove(0), words, parties));
+                }
                 text.append("    p" + parties.indexOf(arrow.from()) + head(arrow) + "p"
                         + parties.indexOf(arrow.to()) + ": "
-                        + escaped(arrow.label() + late(arrow, arrows)) + "\n");
+                        + escaped((arrow.message() instanceof Response.Done
+                                        ? "answer"
+                                        : arrow.label())
+                                + late(arrow, arrows))
+                        + "\n");
             }
+            waiting.forEach(request -> text.append(note(request, words, parties)));
         }
         return text.toString();
+    }
+
+    private static String note(Operation request, DiagramWords words, List<NodeId> parties) {
+        return "    Note over p" + parties.indexOf(request.client().owner()) + ": "
+                + escaped(words.of(request).get(0)) + "\n";
     }
 
     /** Mermaid's arrows cannot cross, so one that is overtaken says when it was received. */
