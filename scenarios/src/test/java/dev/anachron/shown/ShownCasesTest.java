@@ -105,6 +105,20 @@ class ShownCasesTest {
         assertThat(shown.page().bareAnswer()).startsWith(lead);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            cause-before-last-step | The quorums did not overlap.                         | In the last step
+            cause-beside-outage    | back in time: n2 answered from a copy that lacked    | No acknowledged
+            outage-before-good-news | 807 ms                                              | No acknowledged
+            only-an-outage         | No check failed.                                     | No violation
+            only-an-election       | The leader changed once. No check failed.            | No violation
+            """)
+    void theAnswerHasRoomForWhatMatters(String file, String said, String unsaid) throws Exception {
+        String answer = Shown.ofFile(file).page().bareAnswer();
+        assertThat(answer).contains(said).doesNotContain(unsaid);
+        assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(3);
+    }
+
     @Test
     void theAnswerOfAScriptNamesAStepThatWaitedLong() throws Exception {
         assertThat(Shown.ofFile("slow-step").page().bareAnswer())

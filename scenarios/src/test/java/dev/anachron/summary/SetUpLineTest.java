@@ -74,6 +74,25 @@ class SetUpLineTest {
         assertThat(SetUpLine.of(both.get(0), both).text()).doesNotContain("bugs");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            quorum, nodes: 3, versions: { v: { settings: { read-quorum: 1, write-quorum: 1 }, nodes: [n1, n2, n3] } } | write | N=3, R=1, W=1 ·
+            quorum, nodes: 3, versions: { v: { settings: { read-quorum: 1 }, nodes: [n1] } } | write | N=3, R=1 or 2, W=2 ·
+            quorum, nodes: 3, settings: { versions: dotted }, versions: { v: { settings: { read-quorum: 1 }, nodes: [n1] } } | write | versions: dotted · cluster.versions: v
+            raft, nodes: 3, versions: { v: { settings: { reads: local }, nodes: [n1, n2, n3] } } | write | nodes · reads: local ·
+            quorum, nodes: 6, shards: { a: [n1], b: [n2, n3, n4, n5, n6] } | write | N=1 or 5, R=1 or 3, W=1 or 3
+            quorum, nodes: 3, settings: { read-quorum: 1, write-quorum: 1 } | put-if-absent | N=3, R=1, W=2 (Paxos)
+            """)
+    void itHasWhatTheNodesUse(String cluster, String write, String part) throws Exception {
+        Report report = report("""
+                duration: 1s
+                cluster: { protocol: %s }
+                clients: [{ name: c }]
+                script: [{ at: 600ms, client: c, %s: { x: 1 } }, { at: 800ms, client: c, read: x }]
+                """.formatted(cluster, write));
+        assertThat(SetUpLine.of(report).text()).contains(part);
+    }
+
     @Test
     void whatDiffersIsNotCut() throws Exception {
         List<Judged> both = report(RAFT + "variants: { other: { clients.c.routing: sticky } }")

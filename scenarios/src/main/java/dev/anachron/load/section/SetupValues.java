@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.client.ClientSettings;
@@ -17,8 +18,10 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,7 @@ public final class SetupValues {
             List.of("protocol", "system", "nodes", "settings", "disk", "clocks", "name");
     private static final List<String> IN_QUORUMS =
             List.of("replicas", "read-quorum", "write-quorum");
+    private static final String PAXOS = "paxos";
     private static final int ITEMS_AT_MOST = 8;
 
     private final Setup setup;
@@ -93,17 +97,24 @@ public final class SetupValues {
                 - setup.cluster().shards().routers().size();
         add(Rank.NAME, "", "nodes", Counts.of(nodes, "node"));
         if (hasQuorums()) {
-            int shard = setup.cluster().shards().all().get(0).nodes().size();
-            long regional = settings.number("replicas-per-region", 0)
-                    * setup.cluster().regions().nodes().size();
-            long n = regional > 0
-                    ? regional
-                    : settings.number(
-                            "replicas", Math.min(shard, settings.number("stores", shard)));
-            add(Rank.QUORUM, "", "N", Long.toString(n));
-            add(Rank.QUORUM, "", "R", quorum(n, "read-quorum", levels(true)));
-            add(Rank.QUORUM, "", "W", quorum(n, "write-quorum", levels(false)));
+            add(Rank.QUORUM, "", "N", quorum("replicas", List.of("all")));
+            add(Rank.QUORUM, "", "R", quorum("read-quorum", levels(true)));
+            add(Rank.QUORUM, "", "W", quorum("write-quorum", levels(false)));
         }
+    }
+
+    /** The distinct values that the nodes have at the start, each by its version and shard. */
+    private String atStart(BiFunction<Settings, Integer, Stream<String>> ofNode) {
+        Setup.Cluster cluster = setup.cluster();
+        return cluster.shards().all().stream()
+                .flatMap(shard -> shard.nodes().stream()
+                        .map(cluster::version)
+                        .filter(version -> version.protocol().name().equals(protocol))
+                        .flatMap(version ->
+                                ofNode.apply(version.settings(), shard.nodes().size())))
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).thenComparing(text -> text))
+                .collect(Collectors.joining(" or "));
     }
 
     private boolean hasQuorums() {
@@ -111,29 +122,36 @@ public final class SetupValues {
     }
 
     /** The setting binds only requests at level strong; other levels have their own numbers. */
-    private String quorum(long n, String setting, List<String> levels) {
-        return (levels.isEmpty() ? Stream.of("strong") : levels.stream())
-                .map(level -> switch (level) {
-                    case "strong" -> Long.toString(settings.number(setting, n / 2 + 1));
-                    case "quorum", "serial" -> Long.toString(n / 2 + 1);
-                    case "all" -> Long.toString(n);
-                    case "one", "eventual" -> "1";
-                    case "two" -> "2";
-                    case "three" -> "3";
-                    default -> level;
-                })
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(" or "));
+    private String quorum(String setting, List<String> levels) {
+        return atStart((own, shard) -> {
+            long regional = own.number("replicas-per-region", 0)
+                    * setup.cluster().regions().nodes().size();
+            long n = regional > 0
+                    ? regional
+                    : own.number("replicas", Math.min(shard, own.number("stores", shard)));
+            return (levels.isEmpty() ? Stream.of("strong") : levels.stream())
+                    .map(level -> switch (level) {
+                        case "strong" -> Long.toString(own.number(setting, n / 2 + 1));
+                        case "quorum", "serial" -> Long.toString(n / 2 + 1);
+                        case PAXOS -> (n / 2 + 1) + " (Paxos)";
+                        case "all" -> Long.toString(n);
+                        case "one", "eventual" -> "1";
+                        case "two" -> "2";
+                        case "three" -> "3";
+                        default -> level;
+                    });
+        });
     }
 
-    /** The levels at which any client reads, or else writes. */
+    /** The levels at which any client reads, or else writes. A conditional write ignores its level. */
     private List<String> levels(boolean reads) {
-        return setup.clients().stream()
+        Stream<String> stated = setup.clients().stream()
                 .flatMap(plan -> Stream.concat(
                         Stream.of(level(plan, reads)).filter(level -> sends(plan, reads)),
-                        levelsOfSteps(plan, reads).stream()))
-                .distinct()
+                        levelsOfSteps(plan, reads).stream()));
+        boolean conditional = setup.commands().contains(Command.CompareAndSet.class)
+                || setup.commands().contains(Command.PutIfAbsent.class);
+        return Stream.concat(stated, Stream.of(PAXOS).filter(level -> conditional && !reads))
                 .toList();
     }
 
@@ -159,6 +177,7 @@ public final class SetupValues {
     private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
         return steps(plan).stream()
                 .filter(step -> step.command().readsOnly() == reads)
+                .filter(step -> !hasQuorums() || !step.command().conditional())
                 .map(step ->
                         step.level() == null ? level(plan, reads) : step.level().text())
                 .distinct()
@@ -173,7 +192,8 @@ public final class SetupValues {
         String main = protocol.equals("raft") ? "reads" : "replication";
         acting.stream()
                 .filter(one -> one.name().equals(main) && one.kind() == Setting.Kind.CHOICE)
-                .forEach(one -> add(Rank.MAIN, "", main, settings.choice(main)));
+                .forEach(one -> add(
+                        Rank.MAIN, "", main, atStart((own, shard) -> Stream.of(own.choice(main)))));
         List<String> idle = declared.stream()
                 .filter(one -> !acting.contains(one))
                 .map(Setting::name)
@@ -212,7 +232,9 @@ public final class SetupValues {
     private void others(String party, Mapping written) {
         for (Entry one : written.entries()) {
             if (!SAID_OTHERWISE.contains(one.key())) {
-                add(STATED.contains(one.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", one);
+                // A quorum store has a setting 'versions', too.
+                String prefix = one.key().equals("versions") ? "cluster." : "";
+                add(STATED.contains(one.key()) ? Rank.STATED : Rank.BACKGROUND, party, prefix, one);
             }
         }
     }
