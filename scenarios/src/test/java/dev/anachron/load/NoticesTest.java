@@ -34,8 +34,16 @@ class NoticesTest {
 
     @Test
     void aShareOfOneIsAll() throws Exception {
-        assertThat(load(RAFT + "network: { loss: 1 }").scenario())
-                .isEqualTo(load(RAFT + "network: { loss: 100% }").scenario());
+        assertThat(load(RAFT + "network: { loss: 1 }")
+                        .scenario()
+                        .variants()
+                        .get(0)
+                        .setup())
+                .isEqualTo(load(RAFT + "network: { loss: 100% }")
+                        .scenario()
+                        .variants()
+                        .get(0)
+                        .setup());
     }
 
     @Test

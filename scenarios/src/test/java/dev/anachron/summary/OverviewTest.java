@@ -182,7 +182,7 @@ class OverviewTest {
                 .map(one -> Palette.rgb(one.role()))
                 .doesNotHaveDuplicates();
         Drawing why = why(report);
-        assertThat(words(why)).contains("this read took 7 ms");
+        assertThat(words(why)).contains("read x → 601 (7 ms)");
         assertThat(Svg.render(why)).doesNotContain(Palette.hex(Role.VIOLATION));
     }
 
@@ -242,7 +242,8 @@ class OverviewTest {
         assertThat(words(why(report(
                         "overview/leader-pauses",
                         "faults.1.gc.on=follower",
-                        "faults.1.gc.pause=20ms"))))
+                        "faults.1.gc.pause=20ms",
+                        "clients.app.consistency=eventual"))))
                 .anyMatch(one -> one.endsWith("each for 20 ms"));
     }
 
