@@ -36,7 +36,7 @@ class CommandsAgreeTest {
     @CsvSource({
         "dethroned-leader --variant local, linearizable",
         "monotonic-reads --variant roaming, monotonic-reads",
-        "~stale.yaml, linearizable",
+        "~stale.yaml --variant base, linearizable",
         "quorum-overlap --variant r3, linearizable"
     })
     @Sample.OneRowIn(2)
