@@ -41,7 +41,11 @@ record NamedPromises(String subject, List<String> asked, List<Row> rows) {
      * @param mainlyBroken those that it would name if it were the only row
      * @param kept those that were tested and held
      */
-    record Row(List<String> mainlyBroken, Collection<String> broken, Collection<String> kept) {}
+    record Row(
+            List<String> mainlyBroken,
+            Collection<String> broken,
+            Collection<String> kept,
+            Collection<String> undecided) {}
 
     List<String> broken(Row row) {
         return Stream.concat(
@@ -94,7 +98,20 @@ record NamedPromises(String subject, List<String> asked, List<Row> rows) {
     }
 
     private Stream<String> brokenAnywhere() {
-        return rows.stream().flatMap(one -> one.mainlyBroken.stream());
+        return Stream.concat(
+                rows.stream().flatMap(one -> one.mainlyBroken.stream()),
+                Stream.of(BrokenPromises.CAUSAL).filter(this::tellsRowsApart));
+    }
+
+    /** Whether one row avoided its violation, even untested, and another broke it without naming a weaker promise that says more. */
+    private boolean tellsRowsApart(String promise) {
+        return rows.stream()
+                        .anyMatch(one ->
+                                !one.broken.contains(promise) && !one.undecided.contains(promise))
+                && rows.stream()
+                        .anyMatch(one -> one.broken.contains(promise)
+                                && one.mainlyBroken.stream()
+                                        .noneMatch(named -> implies(promise, named)));
     }
 
     private static boolean implies(String stronger, String weaker) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** Chooses the few broken promises that a table names, for runs and sweeps alike. */
 public final class BrokenPromises {
     public static final String LINEARIZABLE = "linearizable";
+    public static final String CAUSAL = "causal";
 
     /** The promises that readers ask about first, of a store and of logical clocks. */
     private static final List<String> ALWAYS_NAMED = List.of(LINEARIZABLE, "clock-condition");
@@ -37,6 +38,13 @@ public final class BrokenPromises {
                         .filter(one ->
                                 judged.variant().expects(promise) || isOldAnswer(one, judged))
                         .isPresent());
+    }
+
+    /** Whether it has a causal violation that another variant avoids, and that no promise of sessions names. */
+    public static boolean namesCausal(Judged judged, List<Judged> variants) {
+        return Findings.is(judged, CAUSAL, Status.INVALID)
+                && ofSessions(judged).findAny().isEmpty()
+                && variants.stream().anyMatch(other -> Findings.is(other, CAUSAL, Status.VALID));
     }
 
     private static boolean isOldAnswer(Finding finding, Judged judged) {

@@ -89,7 +89,8 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
         PrintWriter err = command.getErr();
         if (e instanceof InvalidScenarioException invalid) {
-            ExampleSheet.printProblems(invalid, err, err);
+            ExampleSheet.printSamples(List.of(invalid.topics()), err);
+            invalid.problems().forEach(err::println);
             return Exit.USAGE;
         }
         if (e instanceof IllFormedHistoryException illFormed) {

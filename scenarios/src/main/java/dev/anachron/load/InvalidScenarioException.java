@@ -10,21 +10,21 @@ public final class InvalidScenarioException extends Exception {
     // Exceptions are never serialised here, so the problems need not be either.
     private final transient List<Problem> problems;
 
-    private final transient List<List<String>> paths;
+    private final transient ProblemTopics topics;
 
     public InvalidScenarioException(List<Problem> problems) {
-        this(problems, List.of());
+        this(problems, ProblemTopics.NONE);
     }
 
-    InvalidScenarioException(List<Problem> problems, List<List<String>> paths) {
+    InvalidScenarioException(List<Problem> problems, ProblemTopics topics) {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
-        this.paths = List.copyOf(paths);
+        this.topics = topics;
     }
 
-    /** The keys that lead from the top level of the file to each problem, as far as they are known. */
-    public List<List<String>> paths() {
-        return paths;
+    /** The subjects of the problems, as far as they are known. */
+    public ProblemTopics topics() {
+        return topics;
     }
 
     /** The problems in the order of the file, those of the command line first; never empty. */

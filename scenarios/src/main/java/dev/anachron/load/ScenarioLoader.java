@@ -468,7 +468,7 @@ public final class ScenarioLoader {
             found.throwIfAny();
         } catch (InvalidScenarioException e) {
             throw new InvalidScenarioException(
-                    e.problems(), KeyAdvice.paths(root, catalogues, e.problems()));
+                    e.problems(), ProblemTopics.of(root, catalogues, e.problems()));
         }
         return variants;
     }

@@ -112,6 +112,9 @@ class GuessesTest {
                     entry.startsWith("cluster:") ? client : lists,
                     "faults: [{ at: 1s, crash: n1 }]",
                     entry);
+            if (entry.contains("# with protocol: ")) {
+                file = file("cluster: { nodes: 3, " + needs[1] + " }", entry);
+            }
             assertThat(Ran.of("validate", file).out()).as(entry).contains(": ok");
         }
         assertThat(Ran.of("help", "validate").out().lines()).containsSequence(ExampleSheet.lines());

@@ -50,10 +50,31 @@ class CaveatsTest {
             run loss-is-not-packet-loss --no-report --variant etcd                     | TCP would send it again
             run in-no-region --no-report                                               | n4, n5 and c are in no region, and so 1 ms from every region
             run every-has-no-gap --no-report                                           | 'every' leaves no gap
+            run crash-keeps-unsynced --no-report                                       | The fault 'power-cut' loses them
+            run crash-delivers-delayed --no-report                                     | Messages outlive their sender: those of n1 still arrived after it crashed at 2.000 s. To lose them, use 'loss' or a partition
+            run crash-delivers-delayed --no-report --set faults.1.delay.by=100ms..400ms | Messages outlive their sender
+            run causal-not-named --no-report                                           | linearizability, causal consistency
+            run causal-not-named --no-report                                           | Also, causal consistency was violated
+            sweep causal-not-named --seeds 1..2                                        | causal consistency
             sweep fixed-timeout                                                        | and 'election-timeout' has no range
             """)
     void theAnswerHasItsCaveat(String command, String caveat) {
         assertThat(said(command)).containsOnlyOnce(caveat).doesNotContain("little was tested");
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            crash-keeps-unsynced   | --set cluster.disk.sync=always          | power-cut
+            crash-keeps-unsynced   | --set about=availability                | power-cut
+            crash-delivers-delayed | --set faults.1.at=1s                    | outlive
+            crash-delivers-delayed | --set faults.1.delay.to=n2              | outlive
+            crash-delivers-delayed | --set cluster.settings.replication=sync | outlive
+            causal-not-named       | --variant base                          | causal consistency
+            """)
+    void aClueNeedsItsMechanism(String file, String options, String clue) {
+        assertThat(said("run " + file + " --no-report " + options))
+                .contains("Result:")
+                .doesNotContain(clue);
     }
 
     @Test

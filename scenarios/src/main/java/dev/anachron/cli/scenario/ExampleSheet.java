@@ -1,53 +1,112 @@
 package dev.anachron.cli.scenario;
 
-import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.ProblemTopics;
+import dev.anachron.load.ProblemTopics.Topic;
 import dev.anachron.text.Resources;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Complete example lines for scenarios, in one paragraph per section. */
 public final class ExampleSheet {
+    private static final String MARKS = "  ## ";
+    private static final String VARIANTS = "variants";
+    private static final int PER_PROBLEM = 2;
+
     private ExampleSheet() {}
 
     public static List<String> lines() {
+        return marked().stream().map(line -> line.split(MARKS, -1)[0]).toList();
+    }
+
+    private static List<String> marked() {
         return Resources.text(ExampleSheet.class, "examples.txt").lines().toList();
     }
 
-    /** Prints the problems, and then the examples for their sections. */
-    public static void printProblems(
-            InvalidScenarioException invalid, PrintWriter out, PrintWriter err) {
-        invalid.problems().forEach(out::println);
-        out.flush();
-        if (invalid.paths().isEmpty()) {
+    /** Prints the samples for these files. Call it before printing their problems, so that those stay on the screen. */
+    public static void printSamples(List<ProblemTopics> files, PrintWriter err) {
+        if (files.stream().allMatch(file -> file.topics().isEmpty())) {
             return;
         }
-        for (String paragraph : String.join("\n", lines()).split("\n\n", -1)) {
-            List<String> lines = paragraph.lines().toList();
-            List<String> wanted = invalid.paths().stream()
-                    .flatMap(path -> select(lines, path).stream())
-                    .toList();
-            if (!wanted.isEmpty()) {
-                err.println();
-                lines.stream().filter(wanted::contains).forEach(err::println);
+        List<Sample> all = samples();
+        List<Sample> chosen = files.stream()
+                .flatMap(file -> file.topics().stream()
+                        .flatMap(topic -> choose(
+                                all.stream()
+                                        .filter(one -> one.fits(file.protocol()))
+                                        .toList(),
+                                topic)))
+                .toList();
+        err.println("For examples of all sections, type: anachron help validate");
+        if (!chosen.isEmpty()) {
+            err.println("Examples for the errors below:");
+            err.println();
+        }
+        String heading = "";
+        for (Sample sample : all.stream().filter(chosen::contains).toList()) {
+            if (sample.isIndented() && !sample.section().equals(heading)) {
+                heading = sample.section();
+                err.println(heading + ":");
             }
+            err.println(sample.text());
         }
         err.println();
-        err.println("For examples of all sections, type: anachron help validate");
+        err.flush();
     }
 
-    /** Selects no lines for another section, and of the faults only the kind that the path names. */
-    private static List<String> select(List<String> lines, List<String> path) {
-        if (path.stream()
-                .noneMatch(key -> lines.stream().anyMatch(line -> line.startsWith(key + ":")))) {
-            return List.of();
+    static List<Sample> samples() {
+        List<Sample> samples = new ArrayList<>();
+        String section = "";
+        for (String line : marked()) {
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            String[] parts = line.split(MARKS, -1);
+            if (!line.startsWith(" ")) {
+                section = line.substring(0, line.indexOf(':'));
+            }
+            if (!line.equals(section + ":")) {
+                samples.add(new Sample(
+                        section,
+                        parts[0],
+                        parts.length > 1 ? List.of(parts[1].split(" ", -1)) : List.of()));
+            }
         }
-        List<String> kind = lines.stream()
-                .filter(line -> line.equals("faults:")
-                        || path.stream()
-                                .anyMatch(key -> line.replace("for: 2s, ", "")
-                                        .contains("at: 1s, " + key + ":")))
+        return samples;
+    }
+
+    /** A mistake in a variant gets a variant, and a sample for the section that it changes. */
+    private static Stream<Sample> choose(List<Sample> samples, Topic topic) {
+        List<String> path = topic.path();
+        Stream<Sample> chosen = best(samples, path.get(0), topic);
+        if (path.get(0).equals(VARIANTS) && path.size() > 2) {
+            chosen = Stream.concat(chosen.limit(1), best(samples, path.get(2), topic));
+        }
+        return chosen.distinct().limit(PER_PROBLEM);
+    }
+
+    /** The samples that correct the mistaken word, or else the section's sample that is most like the mistake. */
+    private static Stream<Sample> best(List<Sample> samples, String section, Topic topic) {
+        List<String> words = Stream.concat(topic.path().stream(), Stream.of(topic.value()))
+                .map(word -> word.replace('_', '-'))
                 .toList();
-        return kind.size() > 1 ? kind : lines;
+        String key = topic.path().get(topic.path().size() - 1);
+        // The keys that lead to a mistake say more than those around it.
+        ToLongFunction<Sample> likeness = one -> 4 * one.count(words) + one.count(topic.nearby());
+        Comparator<Sample> likest = Comparator.comparingLong(likeness).reversed();
+        List<Sample> correcting = samples.stream()
+                .filter(one -> one.corrects(section, key) || one.corrects(section, topic.value()))
+                .sorted(likest)
+                .toList();
+        Stream<Sample> ofSection = samples.stream()
+                .filter(one -> one.section().equals(section))
+                .filter(one -> correcting.isEmpty() || one.count(List.of(key)) > 0)
+                .sorted(likest)
+                .limit(1);
+        return Stream.concat(correcting.stream(), ofSection);
     }
 }

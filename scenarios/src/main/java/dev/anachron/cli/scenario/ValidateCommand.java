@@ -6,11 +6,13 @@ import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
+import dev.anachron.load.ProblemTopics;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.search.sweep.Experiment;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -28,13 +30,17 @@ public final class ValidateCommand extends Subcommand {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         boolean valid = true;
+        List<String> results = new ArrayList<>();
+        List<ProblemTopics> topics = new ArrayList<>();
         for (String file : files) {
-            valid &= validate(file, out);
+            valid &= validate(file, results, topics);
         }
+        ExampleSheet.printSamples(topics, spec.commandLine().getErr());
+        results.forEach(out::println);
         return valid ? Exit.OK : Exit.USAGE;
     }
 
-    private boolean validate(String file, PrintWriter out) {
+    private boolean validate(String file, List<String> results, List<ProblemTopics> topics) {
         try {
             Source source = new Library().find(file);
             List<String> notices = ScenarioLoader.load(source, Overrides.NONE).notices();
@@ -42,12 +48,13 @@ public final class ValidateCommand extends Subcommand {
                 notices = Experiment.of(source).noticesWithRun();
             }
             notices.forEach(spec.commandLine().getErr()::println);
-            out.println(file + ": ok");
+            results.add(file + ": ok");
             return true;
         } catch (InvalidScenarioException e) {
-            ExampleSheet.printProblems(e, out, spec.commandLine().getErr());
+            topics.add(e.topics());
+            e.problems().forEach(problem -> results.add(problem.toString()));
         } catch (UnknownScenarioException e) {
-            out.println(e.getMessage());
+            results.add(e.getMessage());
         }
         return false;
     }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code 2ms}, {@code uniform: 1ms..3ms}, {@code { lognormal: { median: 2ms, p99: 9ms } }}. */
+/** Reads {@code 2ms}, {@code 1ms..3ms}, {@code { lognormal: { median: 2ms, p99: 9ms } }}. */
 public final class LatencyReader {
 
     private static final List<Key> EXPONENTIAL = List.of(
@@ -44,7 +44,7 @@ public final class LatencyReader {
 
     public static final List<Key> DECLARED = List.of(
             new Key("constant", Defined.LATENCY, "Always the same duration."),
-            new Key("uniform", "A range, for example 1ms..3ms."),
+            new Key("uniform", "A range, for example 1ms..3ms. The range alone means the same."),
             new Key("exponential", Syntax.keys(EXPONENTIAL), "An exponential distribution."),
             new Key("normal", Syntax.keys(NORMAL), "A normal distribution, cut off at zero."),
             new Key(
@@ -87,13 +87,15 @@ public final class LatencyReader {
             return stopgap;
         }
         String text = Tree.textOf(tree);
-        boolean file = MeasuredFiles.isName(text);
-        if (file || text.contains("..")) {
+        if (MeasuredFiles.isName(text)) {
             problems.add(
                     tree.place(),
-                    Text.quoted(text) + " is no single duration; expected { "
-                            + (file ? "empirical: " : "uniform: ") + text + " }");
+                    Text.quoted(text) + " is no single duration; expected { empirical: " + text
+                            + " }");
             return stopgap;
+        }
+        if (text.contains("..")) {
+            return uniform(tree, stopgap);
         }
         if (tree instanceof Tree.Scalar) {
             Long nanos = Fields.scalar(tree, Quantities::positiveDuration, problems);
@@ -107,7 +109,7 @@ public final class LatencyReader {
 
     private Latency form(String form, Tree value, Latency stopgap) {
         return switch (form) {
-            case "constant" -> read(value, stopgap);
+            case "constant" -> constant(value, stopgap);
             case "uniform" -> uniform(value, stopgap);
             case "exponential" -> exponential(value, stopgap);
             case "normal" -> normal(value, stopgap);
@@ -119,6 +121,18 @@ public final class LatencyReader {
             case "in-turn" -> inTurn(value, stopgap);
             default -> empirical(value, stopgap);
         };
+    }
+
+    private Latency constant(Tree value, Latency stopgap) {
+        String text = Tree.textOf(value);
+        if (text.contains("..")) {
+            problems.add(
+                    value.place(),
+                    Text.quoted(text) + " is no single duration; expected { uniform: " + text
+                            + " }");
+            return stopgap;
+        }
+        return read(value, stopgap);
     }
 
     private Latency uniform(Tree value, Latency stopgap) {

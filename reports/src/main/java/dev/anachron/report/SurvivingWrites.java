@@ -1,0 +1,155 @@
+package dev.anachron.report;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.lost.Losses;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Explains why a crash lost no write, although a reader may have expected it to. */
+final class SurvivingWrites {
+    private static final Pattern OF_LOSSES =
+            Pattern.compile("lost-.*|durability|nothing-lost|linearizable");
+
+    /** Some message is under way at almost every crash; only a slow one suggests that a loss was meant. */
+    private static final long SLOW_NANOS = SimTime.millis(50);
+
+    /** Each crash takes a pass through the trace. */
+    private static final int CRASHES_AT_MOST = 10;
+
+    private record Crash(NodeId node, long atNanos) {}
+
+    private final Judged judged;
+
+    private SurvivingWrites(Judged judged) {
+        this.judged = judged;
+    }
+
+    /** None if a variant lost writes, if all expectations on losses were met, or if the question is another. */
+    static Stream<Warning> of(List<Judged> runs) {
+        if (runs.stream().anyMatch(one -> !Losses.writes(one.dossier()).isEmpty())) {
+            return Stream.empty();
+        }
+        boolean open = runs.stream().allMatch(one -> one.expectations().isEmpty());
+        return runs.stream()
+                .filter(one ->
+                        !one.dossier().clientsOnly() && one.variant().drawn().isNothing())
+                .filter(one -> open ? mayAskForLosses(one) : missesLosses(one))
+                .flatMap(one -> new SurvivingWrites(one)
+                        .clues()
+                        .map(text -> new Warning(text, false).in(one)));
+    }
+
+    private static boolean mayAskForLosses(Judged judged) {
+        String about = judged.variant().setup().measuring().about();
+        return about.isEmpty() || OF_LOSSES.matcher(about).matches();
+    }
+
+    private static boolean missesLosses(Judged judged) {
+        return judged.expectations().stream()
+                .anyMatch(one -> one.refuted()
+                        && OF_LOSSES.matcher(one.expectation().subject()).matches());
+    }
+
+    private Stream<String> clues() {
+        return Stream.concat(
+                crashes(List.of(FaultType.CRASH))
+                        .filter(this::keptUnsyncedWrites)
+                        .limit(1)
+                        .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
+                                + " kept the writes that were not synced, because it stops only the process."
+                                + " The fault 'power-cut' loses them."),
+                crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
+                        .filter(this::deliveredAfterwards)
+                        .limit(1)
+                        .map(crash -> "Messages outlive their sender: those of " + crash.node
+                                + " still arrived after it crashed at "
+                                + SimTime.moment(crash.atNanos)
+                                + ". To lose them, use 'loss' or a partition before the crash."));
+    }
+
+    private Stream<Crash> crashes(List<FaultType> types) {
+        List<Run.FaultReport> faults = judged.run().faults();
+        return faults.stream()
+                .filter(fault -> types.contains(fault.type()))
+                .flatMap(fault ->
+                        fault.parties().stream().map(node -> new Crash(node, fault.atNanos())))
+                .limit(CRASHES_AT_MOST);
+    }
+
+    private Stream<Operation> acknowledgedBefore(Crash crash) {
+        return judged.run().history().operations().stream()
+                .filter(one -> one.ok()
+                        && !one.command().readsOnly()
+                        && one.returnedNanos() <= crash.atNanos);
+    }
+
+    /** Whether the node saved data after its last flush, while writes were acknowledged, and restarted with it. */
+    private boolean keptUnsyncedWrites(Crash crash) {
+        long everyNanos = judged.variant().setup().cluster().work().flushEveryNanos();
+        if (everyNanos == 0
+                || judged.run().faults().stream()
+                        .anyMatch(one -> one.type() == FaultType.POWER_CUT
+                                && one.parties().contains(crash.node))) {
+            return false;
+        }
+        long flushNanos = (crash.atNanos - 1) / everyNanos * everyNanos;
+        return acknowledgedBefore(crash).anyMatch(write -> write.invokedNanos() > flushNanos)
+                && judged.run()
+                        .trace()
+                        .of(TraceEvent.ProcessChanged.class)
+                        .anyMatch(one -> one.node().equals(crash.node)
+                                && one.change() == TraceEvent.ProcessChanged.Change.RESTARTED
+                                && one.atNanos() >= crash.atNanos)
+                && judged.run()
+                        .trace()
+                        .of(TraceEvent.Saved.class)
+                        .anyMatch(one -> one.node().equals(crash.node)
+                                && one.atNanos() > flushNanos
+                                && one.atNanos() <= crash.atNanos);
+    }
+
+    /** Whether the node's last acknowledged write could reach the others only after the crash, and slow messages then did. */
+    private boolean deliveredAfterwards(Crash crash) {
+        Optional<Operation> last = acknowledgedBefore(crash)
+                .filter(write -> crash.node.equals(write.servedBy()))
+                .max(Comparator.comparingLong(Operation::invokedNanos));
+        if (last.isEmpty()) {
+            return false;
+        }
+        long fromNanos = last.get().invokedNanos();
+        List<NodeId> nodes = judged.variant().setup().cluster().nodes();
+        Map<Long, Long> sentNanos = new TreeMap<>();
+        boolean slow = false;
+        for (TraceEvent event : judged.run().trace().events()) {
+            if (event instanceof TraceEvent.Sent sent
+                    && sent.from().equals(crash.node)
+                    && !sent.to().equals(crash.node)
+                    && nodes.contains(sent.to())
+                    && sent.atNanos() >= fromNanos
+                    && sent.atNanos() <= crash.atNanos) {
+                sentNanos.put(sent.id(), sent.atNanos());
+            } else if (event instanceof TraceEvent.Delivered delivered) {
+                Long leftNanos = sentNanos.get(delivered.id());
+                if (leftNanos != null) {
+                    if (delivered.arrivedNanos() <= crash.atNanos) {
+                        return false;
+                    }
+                    slow |= delivered.disturbance() != null
+                            || delivered.arrivedNanos() - leftNanos >= SLOW_NANOS;
+                }
+            }
+        }
+        return slow;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.anachron.load;
+
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.systems.SystemInPlace;
+import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.spi.Protocol;
+import dev.anachron.text.SourcePosition;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The subjects of a scenario's problems, by which examples are chosen.
+ *
+ * @param protocol the name of its protocol or system; empty if it has none that exists
+ * @param topics one for each problem that has a place in the file
+ */
+public record ProblemTopics(String protocol, List<Topic> topics) {
+    static final ProblemTopics NONE = new ProblemTopics("", List.of());
+
+    /**
+     * The text at one problem.
+     *
+     * @param path the keys that lead to it from the top level
+     * @param value its value, if that is a single one
+     * @param nearby the keys beside and below it
+     */
+    public record Topic(List<String> path, String value, List<String> nearby) {}
+
+    static ProblemTopics of(Tree.Mapping root, Catalogues catalogues, List<Problem> problems) {
+        List<String> known = Stream.concat(
+                        catalogues.protocols().stream().map(Protocol::name),
+                        SystemProfile.NAMES.stream())
+                .toList();
+        Tree.Mapping cluster = Tree.mappingOf(root.value("cluster"), root.place());
+        return new ProblemTopics(
+                Stream.of(SystemInPlace.KEY, "protocol")
+                        .map(key -> Tree.textOf(cluster.value(key)))
+                        .filter(known::contains)
+                        .findFirst()
+                        .orElse(""),
+                problems.stream()
+                        .filter(one -> one.line() > 0)
+                        .flatMap(one -> inside(root, List.of(), one.place()).stream())
+                        .toList());
+    }
+
+    /** Finds the innermost key at this place, since a map begins where its first key does. */
+    private static Optional<Topic> inside(Tree tree, List<String> path, SourcePosition place) {
+        if (tree instanceof Tree.Items list) {
+            return list.items().stream()
+                    .flatMap(item -> inside(item, path, place)
+                            .or(() -> Optional.of(
+                                            new Topic(path, Tree.textOf(item), Tree.keysOf(item)))
+                                    .filter(topic -> item.place().equals(place)))
+                            .stream())
+                    .findFirst();
+        }
+        for (Tree.Entry entry : Tree.entriesOf(tree)) {
+            List<String> below = Stream.concat(
+                            path.stream(), Stream.of(entry.key().split("[.]", -1)))
+                    .toList();
+            Optional<Topic> deeper = inside(entry.value(), below, place);
+            if (deeper.isPresent()) {
+                return deeper;
+            }
+            if (entry.place().equals(place) || entry.value().place().equals(place)) {
+                return Optional.of(new Topic(
+                        below,
+                        Tree.textOf(entry.value()),
+                        Stream.concat(
+                                        Tree.keysOf(tree).stream(),
+                                        Tree.keysOf(entry.value()).stream())
+                                .toList()));
+            }
+        }
+        return Optional.empty();
+    }
+}
