@@ -8,6 +8,6 @@
 @if(marks.test("missed"))<span class="s-missed">what it missed</span>@endif
 @if(marks.test("open"))<span class="s-open">${recorded ? "unknown outcome" : "timeout"}</span>@endif
 @if(marks.test("failed"))<span class="s-failed">failed</span>@endif
-@if(marks.test("reign"))<span class="s-reign">${marks.test("lock") ? "has the lock" : "believes that it leads"}</span>@endif
-@if(marks.test("outvoted"))<span class="s-outvoted">voted out, unaware</span>@endif
+@if(marks.test("reign"))<span class="s-reign">${marks.test("lock") ? "leads, or has the lock" : "leads"}</span>@endif
+@if(marks.test("outvoted"))<span class="s-outvoted">believes it leads, but was voted out</span>@endif
 @if(marks.test("fault"))<span class="s-fault">a fault is at work</span>@endif</p>

@@ -47,14 +47,13 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
         PromiseColumns promises = new PromiseColumns(report);
         promises.addTo(outcomes);
         RequestTable requests = new RequestTable(report, most);
+        Table steps = new StepTable(report).table(most, notes);
+        Table attempts = new AttemptTable(report).table(most, notes);
+        Table latencies = requests.table(notes);
         List<Table> parts = List.of(
-                new StepTable(report).table(most, notes),
-                new AttemptTable(report).table(most, notes),
-                new LeaderTable(report).table(),
-                requests.table(notes),
-                outcomes.table());
+                steps, attempts, new LeaderTable(report).table(), latencies, outcomes.table());
         notes.addAll(report.summary().sentences(Warning.Kind.TABLE));
-        notes.addAll(requests.legend());
+        notes.addAll(requests.legend(latencies));
         notes.addAll(promises.legend(outcomes));
         return new RunTable(parts, notes, outcomes.common("variants"));
     }

@@ -279,6 +279,27 @@ class PlayerTest {
         }
     }
 
+    @Test
+    void theSwatchesDifferAndTheStoryShowsItsTimes(Screen screen) {
+        try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
+            assertThat(opened.in(1, ".tale .why").locator("time").all())
+                    .isNotEmpty()
+                    .allMatch(Locator::isVisible);
+            opened.openAllDetails();
+            Locator swatches = opened.in(1, ".player .swatches");
+            assertThat(swatches.locator(".s-reign").textContent()).isEqualTo("leads");
+            assertThat(swatches.locator(".s-outvoted").textContent())
+                    .startsWith("believes it leads");
+            assertThat(swatches.evaluate("""
+                    legend => legend.children.length - new Set(Array.from(legend.children, one => {
+                      const look = getComputedStyle(one, '::before');
+                      return [look.background, look.height, look.border].join();
+                    })).size"""))
+                    .as("swatches that look like another")
+                    .isEqualTo(0);
+        }
+    }
+
     private static Locator.FilterOptions visible() {
         return new Locator.FilterOptions().setVisible(true);
     }

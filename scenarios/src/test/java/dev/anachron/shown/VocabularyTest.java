@@ -3,6 +3,7 @@ package dev.anachron.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.check.staleness.UnacknowledgedMisses;
 import dev.anachron.cli.Ran;
 import dev.anachron.report.Judged;
 import java.io.IOException;
@@ -39,6 +40,16 @@ class VocabularyTest {
                 .doesNotContain("lower bound", "Broke", "was told", "unchecked");
         assertThat(Shown.of(STALE, "cluster.settings.reads=read-index").terminal())
                 .contains("marks a lower bound");
+    }
+
+    /** By acknowledgements alone, 263 of 268 reads are stale in 'local', and 8 of 13 in 'lease-drift'. */
+    @Test
+    @Tag("slow")
+    void aNoteOnUnacknowledgedWritesNeedsAReadThatMissedOnlySuchWrites() throws Exception {
+        String yaml = Files.readString(Path.of("catalogue/raft/dethroned-leader.yaml"));
+        assertThat(Shown.of(yaml).report().variants())
+                .extracting(one -> UnacknowledgedMisses.count(one.dossier()))
+                .containsExactly(5L, 0L, 0L, 5L, 0L);
     }
 
     @Test

@@ -69,7 +69,40 @@ class ShortOutputTest {
                         .out()
                         .lines())
                 .hasSizeBetween(20, 42 - pathsOfTheReport);
-        assertThat(run("dethroned-leader").out().lines()).hasSizeBetween(40, 75 - pathsOfTheReport);
+    }
+
+    @Test
+    void theFirstRunExplainsItselfIn82Lines() {
+        int pathsOfTheReport = 4;
+        String out = run("dethroned-leader").out();
+        assertThat(out.lines()).hasSizeBetween(40, 82 - pathsOfTheReport);
+        assertThat(out.replaceAll("\\s+", " "))
+                .containsOnlyOnce("local: The leader answers from its own copy")
+                .containsOnlyOnce("read-index: Before it answers")
+                .containsOnlyOnce("lease: The leader answers alone")
+                .containsOnlyOnce("lease-drift: The lease counts on clocks")
+                .containsOnlyOnce("pause: The leader checks its lease")
+                .containsOnlyOnce("read-batch: 20ms")
+                .contains(
+                        "- \">\" marks a lower bound",
+                        "missed a committed but unacknowledged write")
+                .doesNotContain("\"+\"");
+    }
+
+    @Test
+    void aVariantWithoutAStoryIsDescribedByItsChanges() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.yaml"), """
+                name: a
+                duration: 1s
+                cluster: { protocol: raft, nodes: 3 }
+                clients: [{ name: c, workload: register, rate: 20/s }]
+                variants:
+                  five: { cluster.nodes: 5 }
+                """);
+        assertThat(run(file.toString()).out())
+                .containsOnlyOnce("base: the scenario itself")
+                .containsOnlyOnce("five: cluster.nodes: 5")
+                .doesNotContain("unacknowledged", "lower bound");
     }
 
     @Test

@@ -230,7 +230,14 @@ export function timelineView(box, film, stage, parting) {
       const top = barTop(row);
       context.fillStyle = colourOf(row, frame.colours);
       context.globalAlpha = never || outcomeOf(row) === 'fail' ? 0.55 : 1;
-      context.fillRect(from, top, Math.max(1.5, to - from), BAR);
+      if (outcomeOf(row) === 'fail') {
+        // Stripes tell it from a read, whose grey is almost the same.
+        for (let left = from; left === from || left < to; left += 4) {
+          context.fillRect(left, top, 2, BAR);
+        }
+      } else {
+        context.fillRect(from, top, Math.max(1.5, to - from), BAR);
+      }
       context.globalAlpha = 1;
       if (outcomeOf(row) === 'info' && !never) {
         context.setLineDash([4, 3]);

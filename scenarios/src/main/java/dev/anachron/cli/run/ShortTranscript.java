@@ -13,6 +13,10 @@ import dev.anachron.report.SetUpLine;
 import dev.anachron.report.Steps;
 import dev.anachron.scenario.Expectation;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Prints one story, all unmet expectations, the table, and the answer. */
@@ -43,9 +47,14 @@ public final class ShortTranscript {
             return;
         }
         String told = report.main().variant().name();
-        report.variants()
-                .forEach(judged -> variant(judged, judged.variant().name().equals(told)));
-        FittedTable.print(RunTable.of(report, false), terminal);
+        Map<String, String> undescribed = new LinkedHashMap<>();
+        for (Judged judged : report.variants()) {
+            String name = judged.variant().name();
+            if (!variant(judged, name.equals(told)) && report.variants().size() > 1) {
+                undescribed.put(name, VariantDescription.of(judged, report));
+            }
+        }
+        printTable(undescribed);
         layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows more."));
         // A reader who changes a setting is usually trying a remedy.
@@ -56,6 +65,21 @@ public final class ShortTranscript {
                                 && one.expectation().demand() instanceof Expectation.Violated)) {
             layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");
         }
+    }
+
+    /** Variants are described above their rows if the table gives their names a line, and otherwise before it. */
+    private void printTable(Map<String, String> descriptions) {
+        RunTable table = RunTable.of(report, false);
+        List<String> above = FittedTable.namesAboveRows(table, terminal);
+        List<String> others = descriptions.keySet().stream()
+                .filter(name -> !above.contains(name))
+                .toList();
+        if (!others.isEmpty()) {
+            layout.line("");
+        }
+        others.forEach(
+                name -> layout.line(heading(name, Objects.requireNonNull(descriptions.get(name)))));
+        FittedTable.print(table, descriptions, terminal);
     }
 
     /** Prints the same, with all verdicts and stories of all variants. */
@@ -99,7 +123,8 @@ public final class ShortTranscript {
         }
     }
 
-    private void variant(Judged judged, boolean told) {
+    /** Returns whether it had anything to print. */
+    private boolean variant(Judged judged, boolean told) {
         Optional<ShortStory> story = report.summary()
                 .focus(judged)
                 .filter(focus -> told)
@@ -111,11 +136,11 @@ public final class ShortTranscript {
                 || judged.blame() != null
                 || judged.odds().known();
         if (!judged.refuted() && story.isEmpty() && !steps && !remarks) {
-            return;
+            return false;
         }
         layout.line("");
         if (report.variants().size() > 1 || !judged.variant().story().isBlank()) {
-            layout.line(heading(judged));
+            layout.line(heading(judged.variant().name(), VariantDescription.of(judged, report)));
         }
         parts.unmet(judged);
         parts.remarks(judged, report.summary());
@@ -124,13 +149,10 @@ public final class ShortTranscript {
         if (steps) {
             parts.stepByStep(judged);
         }
+        return true;
     }
 
-    /** The name of a variant with its story, or else with its changes. */
-    private String heading(Judged judged) {
-        String story = judged.variant().story().strip().replace('\n', ' ');
-        String about = story.isEmpty() ? String.join("; ", judged.variant().changes()) : story;
-        return "Variant " + terminal.bold(judged.variant().name()) + ":"
-                + (about.isEmpty() ? "" : " " + about);
+    private String heading(String variant, String description) {
+        return "Variant " + terminal.bold(variant) + ": " + description;
     }
 }

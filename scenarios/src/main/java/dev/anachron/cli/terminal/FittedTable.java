@@ -6,8 +6,10 @@ import dev.anachron.base.ControlCharacters;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,10 +26,12 @@ public final class FittedTable {
     private static final int READABLE = 18;
 
     private final Table table;
+    private final Map<String, String> descriptions;
     private final Terminal terminal;
     private final int width;
 
-    private FittedTable(Table table, Terminal terminal) {
+    private FittedTable(Table table, Map<String, String> descriptions, Terminal terminal) {
+        this.descriptions = descriptions;
         this.table = table;
         this.terminal = terminal;
         this.width = Layout.wrapping(terminal).width();
@@ -35,8 +39,17 @@ public final class FittedTable {
 
     /** Prints the parts, what is equal in all their rows, and the notes. */
     public static void print(RunTable whole, Terminal terminal) {
+        print(whole, Collections.emptyMap(), terminal);
+    }
+
+    /** @param descriptions the texts that follow the {@linkplain #namesAboveRows names above rows} */
+    public static void print(RunTable whole, Map<String, String> descriptions, Terminal terminal) {
         Layout layout = Layout.wrapping(terminal);
-        whole.parts().forEach(part -> print(part, terminal));
+        whole.parts().stream()
+                .limit(1)
+                .map(part -> new FittedTable(part, descriptions, terminal))
+                .forEach(first -> first.print(first.allColumns()));
+        whole.parts().stream().skip(1).forEach(part -> print(part, terminal));
         layout.line("");
         for (List<Table.Cell> line : whole.common().lines()) {
             layout.line(line.stream()
@@ -53,17 +66,41 @@ public final class FittedTable {
 
     /** Prints an empty line and the table. */
     public static void print(Table table, Terminal terminal) {
-        new FittedTable(table, terminal)
-                .print(IntStream.range(0, table.headings().size()).boxed().toList());
+        FittedTable fitted = new FittedTable(table, Collections.emptyMap(), terminal);
+        fitted.print(fitted.allColumns());
+    }
+
+    /** The names that get lines of their own in the first part. */
+    public static List<String> namesAboveRows(RunTable whole, Terminal terminal) {
+        return whole.parts().stream()
+                .limit(1)
+                .map(part -> new FittedTable(part, Collections.emptyMap(), terminal))
+                .filter(FittedTable::hasNamesAbove)
+                .flatMap(first -> first.table.rows().stream().map(row -> row.get(0)))
+                .toList();
+    }
+
+    private List<Integer> allColumns() {
+        return IntStream.range(0, table.headings().size()).boxed().toList();
+    }
+
+    /** Whether the table fits in one piece only without its first column. */
+    private boolean hasNamesAbove() {
+        return !fits(allColumns(), width) && fitsBelowNames(allColumns());
+    }
+
+    private boolean fitsBelowNames(List<Integer> columns) {
+        return columns.size() > 1
+                && table.rows().stream().anyMatch(row -> row.get(0).isEmpty())
+                && fits(columns.subList(1, columns.size()), width - GAP.length());
     }
 
     private void print(List<Integer> columns) {
         List<Integer> others = columns.subList(1, columns.size());
-        boolean grouped = table.rows().stream().anyMatch(row -> row.get(0).isEmpty());
         int names = Math.max(1, Math.min(table.texts(), columns.size() - 1));
         if (fits(columns, width) || others.isEmpty()) {
             printRows(columns, "");
-        } else if ((grouped && fits(others, width - GAP.length())) || columns.size() <= names + 1) {
+        } else if (fitsBelowNames(columns) || columns.size() <= names + 1) {
             printRows(others, GAP);
         } else {
             int end = columns.size() - 1;
@@ -144,7 +181,9 @@ public final class FittedTable {
             int index = i;
             List<String> row = table.rows().get(i);
             if (!indent.isEmpty() && !row.get(0).isEmpty()) {
-                lines(row.get(0), width).forEach(terminal.out()::println);
+                String about = hasNamesAbove() ? descriptions.get(row.get(0)) : null;
+                lines(row.get(0) + (about == null ? "" : ": " + about), width)
+                        .forEach(terminal.out()::println);
             }
             lines(row, columns, widths, column -> table.showsHarm(index, column), false)
                     .forEach(line -> terminal.out().println(indent + line));

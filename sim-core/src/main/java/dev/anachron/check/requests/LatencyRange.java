@@ -15,10 +15,6 @@ public record LatencyRange(Sample sent, Sample due) {
         return due.nanos() > FAR_LONGER * sent.nanos();
     }
 
-    public boolean hasLowerBound() {
-        return sent.over() || (isWide() && due.over());
-    }
-
     /** {@code 8.2 ms} or {@code > 300 ms} if it is narrow; otherwise {@code 4–404 ms}, or with a lower bound {@code 2 ms–1+ s}. */
     public String text() {
         return isWide() ? bothEnds() : sent.shortText();

@@ -68,10 +68,15 @@ public final class Staleness {
                                 .noneMatch(one -> one.ok() && one.command().readsOnly()));
     }
 
+    /** Whether the times of commits are known, and not only the history. */
+    static boolean usesVersions(Dossier run) {
+        return !run.clientsOnly()
+                && !IsolationChecker.judges(run.history())
+                && !Silence.aboutWrites(run);
+    }
+
     private static List<ReadStaleness> find(Dossier run) {
-        if (run.clientsOnly()
-                || IsolationChecker.judges(run.history())
-                || Silence.aboutWrites(run)) {
+        if (!usesVersions(run)) {
             return ObservedStaleness.of(run).stream().map(Staleness::of).toList();
         }
         List<ReadStaleness> reads = new ArrayList<>();
