@@ -21,9 +21,9 @@
 @if(!page.imprint().recorded())@template.setup(page = page)@endif
 </header>
 <main>
-@template.slides(page = page)
 @template.overview(page = page)
 @template.numbers(table = page.table(), seed = page.imprint().seed())
+@template.slides(page = page)
 @for(var variant : ForSupport.of(page.variants()))
 @template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown(), named = !page.unnamed(), sole = page.variants().size() == 1, afterOverview = !page.overview().columns().isEmpty())
 @endfor

@@ -5,7 +5,7 @@
 <section id="slides" class="run-part">
 <h2>Slides</h2>
 @for(var one : page.slides().of(""))
-<figure class="chart">$unsafe{Svg.render(one.slide().drawing(), one.name())}</figure>
+<figure>$unsafe{Svg.render(one.slide().drawing(), one.name())}</figure>
 @endfor
 </section>
 @endif
