@@ -16,6 +16,7 @@ import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.systems.Omissions;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.variant.AnotherSeed;
+import dev.anachron.load.variant.DroppedSettings;
 import dev.anachron.load.variant.InVariant;
 import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.OmittedFaults;
@@ -419,7 +420,8 @@ public final class ScenarioLoader {
             if (lenient) {
                 own.tolerate();
             }
-            KeyAdvice.give(tree, catalogues, own);
+            DroppedSettings.notice(root, plan, tree, own);
+            KeyAdvice.give(tree, plan.changes(), catalogues, own);
             found.add(plan, own);
             problems.addNoticesOf(own);
             ResolvedNemesis resolved = content.resolved();
@@ -463,7 +465,7 @@ public final class ScenarioLoader {
                                 : ResolvedYaml.write(marked.apply(resolved.tree())));
             }
         }
-        KeyAdvice.give(root, catalogues, problems);
+        KeyAdvice.give(root, List.of(), catalogues, problems);
         try {
             found.throwIfAny();
         } catch (InvalidScenarioException e) {
@@ -568,8 +570,21 @@ public final class ScenarioLoader {
                 .filter(entry ->
                         !EXPLAINED_ELSEWHERE.contains(Changes.split(entry.key()).get(0)))
                 .filter(entry -> !entry.key().endsWith(".note"))
-                .map(entry -> entry.key() + ": " + shown(withoutNotes(entry.value())))
+                .map(entry -> entry.key() + ": " + shown(withoutNulls(withoutNotes(entry.value()))))
                 .toList();
+    }
+
+    /** A null in a map only confirms that the variant drops a setting. */
+    private static Tree withoutNulls(Tree tree) {
+        return tree instanceof Mapping map
+                ? new Mapping(
+                        map.place(),
+                        map.entries().stream()
+                                .filter(entry -> !entry.value().isNothing())
+                                .map(entry -> new Entry(
+                                        entry.place(), entry.key(), withoutNulls(entry.value())))
+                                .toList())
+                : tree;
     }
 
     /** A note says what happens, which may be false after a change of the set-up. */

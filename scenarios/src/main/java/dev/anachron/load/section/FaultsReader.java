@@ -82,24 +82,6 @@ public final class FaultsReader {
             new Key("remove", TargetsReader.syntax(), "The nodes that leave."));
 
     private static final List<String> ADD_OR_REMOVE = Key.names(MEMBERS);
-    /** Names of these kinds in other tools. */
-    private static final Map<String, String> SYNONYMS = Map.of(
-            "kill",
-            "crash",
-            "freeze",
-            "pause",
-            "drop",
-            "loss",
-            "skew",
-            "clock",
-            "duration",
-            "for",
-            "time",
-            "at",
-            "from",
-            "at",
-            "split",
-            "partition");
 
     /** Healing and striking again in one instant gives no relief from these kinds. */
     private static final List<String> UNBROKEN = List.of(
@@ -213,12 +195,20 @@ public final class FaultsReader {
         Tree.Mapping rest = mapping;
         for (Tree.Entry entry : mapping.entries()) {
             String key = entry.key();
-            String elsewhere = keys.contains(key) ? null : owner(mapping, key, kinds);
+            if (keys.contains(key)) {
+                continue;
+            }
+            String value = Tree.textOf(entry.value());
+            FieldTerms.Hint hint = FieldTerms.forKey(new FieldTerms.Guess("faults", key, value, ""))
+                    .orElse(null);
+            // A time after 'from' or 'to' is no end of a link.
+            boolean time = List.of("from", TO).contains(key) && value.matches("[0-9].*");
+            String elsewhere = time ? null : owner(mapping, key, kinds);
             if (elsewhere != null) {
                 problems.add(entry.place(), "'" + key + "' belongs to " + elsewhere);
                 rest = rest.without(key);
-            } else if (SYNONYMS.containsKey(key) && !keys.contains(key)) {
-                String ours = SYNONYMS.get(key);
+            } else if (hint instanceof FieldTerms.Hint.Key meant) {
+                String ours = meant.name();
                 problems.add(
                         entry.place(),
                         "unknown key " + Text.quoted(key) + "; did you mean '" + ours + "'?");

@@ -187,7 +187,10 @@ public final class Fields {
             try {
                 return format.read(scalar.text());
             } catch (Malformed e) {
-                problems.add(tree.place(), e.text());
+                problems.add(
+                        tree.place(),
+                        e.text(),
+                        new Mistake.WrongWord(tree.place(), scalar.text(), e.text()));
                 return null;
             }
         }

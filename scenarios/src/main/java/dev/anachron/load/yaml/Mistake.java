@@ -1,11 +1,16 @@
 package dev.anachron.load.yaml;
 
+import dev.anachron.text.SourcePosition;
+
 import java.util.List;
 
 /** A problem for which the rest of the file may give better advice than its reader has. */
 public sealed interface Mistake {
     /** A key that its map does not have. */
     record UnknownKey(Tree.Entry entry, List<String> possible) implements Mistake {}
+
+    /** A word that is not possible in its place, and the text that reports it. */
+    record WrongWord(SourcePosition place, String word, String text) implements Mistake {}
 
     /** A required key that is not there. */
     record MissingKey(String key) implements Mistake {}

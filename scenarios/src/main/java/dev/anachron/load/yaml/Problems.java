@@ -175,7 +175,8 @@ public final class Problems {
      */
     public void unknown(
             SourcePosition place, String what, String name, List<String> possible, String orElse) {
-        add(place, unknownText(what, name, possible, orElse));
+        String text = unknownText(what, name, possible, orElse);
+        add(place, text, new Mistake.WrongWord(place, name, text));
     }
 
     void missingKey(SourcePosition place, String key, String example) {

@@ -1,0 +1,388 @@
+package dev.anachron.load.section;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The words of textbooks and other tools, and what a scenario writes for them. They give hints, and stay refused. */
+public final class FieldTerms {
+    private static final String ANY = ".*";
+    private static final String SETTINGS = "|cluster|cluster.settings";
+    private static final String CLIENT = "clients";
+    private static final String STEP = "script";
+    private static final String FAULT = "faults";
+    private static final String LEVEL = "clients|clients.consistency|script";
+    private static final String ON_LINKS =
+            "faults.(delay|loss|duplicate|corrupt|reorder|bandwidth)";
+    private static final String ON_NODES = "faults.(clock|gc|pause|slow|disk)";
+
+    private static final String QUORUMS = "quorum|lab-store";
+    private static final String WITH_GUARANTEES = "raft|paxos|zab|primary-backup|lab-store";
+    private static final String WITHOUT_GUARANTEES = "quorum|multi-primary|gossip";
+    private static final String FULLY_REPLICATED = WITH_GUARANTEES + "|multi-primary|gossip|pbft";
+
+    private static final String A_NODE =
+            "nodes?|via|connect(-to)?|replica|servers?|host|target|coordinator";
+    private static final String A_TIME = "[0-9].*";
+    private static final String COPIES = "n|rf|replicas|replication-factor|replica-count|copies";
+    private static final String GUARANTEES = "read-your-writes|monotonic-reads|causal";
+    private static final String OWN_WRITES = "ryw|read-my-writes|read-after-write";
+    private static final String SESSIONS =
+            "session|session-guarantees?|sticky-sessions?|" + OWN_WRITES;
+    private static final String DEDUPLICATION =
+            "de-?dup.*|sessions|client-sessions|idempoten.*|exactly-once|at-most-once";
+    private static final String NO_GUARANTEES =
+            "this protocol has no causal mode and no session guarantees; raft and primary-backup have session guarantees";
+    private static final String LINK_ENDS =
+            "a fault on messages has 'from' and 'to' inside, for example delay: { by: 200ms, from: n1, to: n2 }";
+    private static final String TOP_SCRIPT =
+            "steps belong in 'script' at the top level, for example script: [{ at: 1s, client: alice, read: x }]";
+    private static final String WEAK_READS =
+            "a client chooses this: consistency: eventual, and sees: [n2] for the node that it asks";
+
+    /** For keys that do not exist. The first row that fits counts. */
+    private static final List<Term> KEYS = List.of(
+            key("", "checks?|asserts?|assertions?|verify|invariants?", "expect"),
+            advice("", "steps|ops|operations", TOP_SCRIPT),
+            advice("", "workload", TOP_SCRIPT).when("script|steps"),
+            key("", "failures", "faults"),
+            setting("r|read-consistency|quorum-reads?", "read-quorum").of(QUORUMS),
+            setting("w|write-consistency|write-concern|quorum-writes?", "write-quorum")
+                    .of(QUORUMS),
+            setting("w|write-quorum|write-concern|min-insync-replicas", "acks")
+                    .of("primary-backup"),
+            advice(
+                            SETTINGS,
+                            "quorums?|quorum-size",
+                            "write 'read-quorum' and 'write-quorum' under 'cluster.settings'")
+                    .of(QUORUMS),
+            advice(
+                            SETTINGS,
+                            "r|w|quorums?|quorum-size|(read|write)-quorum",
+                            "this protocol always needs a majority; protocol 'quorum' lets you choose")
+                    .of("raft|paxos|zab"),
+            setting(COPIES, "replicas").of("quorum"),
+            key(SETTINGS, COPIES, "cluster.nodes").of(FULLY_REPLICATED),
+            key("cluster", "size|servers|node-count", "cluster.nodes"),
+            advice(SETTINGS, "hinted-hand-?offs?", "write hints: true under 'cluster.settings'")
+                    .of("quorum"),
+            setting("sloppy-quorums?", "sloppy").of("quorum"),
+            advice(
+                            SETTINGS,
+                            "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
+                            "write versions: last-write-wins, vector-clock or dotted under 'cluster.settings'; order: clock takes timestamps from the clock")
+                    .of("quorum"),
+            setting("conflict-resolution|lww", "conflicts").of("multi-primary"),
+            advice(
+                            SETTINGS,
+                            "(initial-)?leader|primary",
+                            "write preferred: 1 under 'cluster.settings', for the first node")
+                    .of("raft"),
+            advice(
+                            SETTINGS,
+                            "(initial-)?leader|primary",
+                            "the first of 'nodes' begins as the primary")
+                    .of("primary-backup"),
+            advice(
+                            SETTINGS,
+                            "a?sync|a?synchronous|semi-sync|mode|replication-mode",
+                            "write replication: sync, semi-sync or async under 'cluster.settings'")
+                    .of("primary-backup"),
+            advice(
+                    SETTINGS,
+                    "fsync|sync|flush|durable|durability",
+                    "'cluster.disk.sync' is the time that a sync takes, for example disk: { sync: 10ms } under 'cluster'; only a 'power-cut' loses unsynced writes"),
+            key("cluster.disk", "fsync|flush", "cluster.disk.sync"),
+            advice(
+                            SETTINGS,
+                            "(replication-|replica-)?(lag|delay)",
+                            "a 'delay' fault makes backups lag; to lose writes, put a 'partition' before the crash")
+                    .of("primary-backup"),
+            advice(
+                    SETTINGS,
+                    "(replication|replica)-(lag|delay)",
+                    "a fault makes replicas lag, for example delay: { by: 200ms, to: n2 }"),
+            advice(
+                            SETTINGS,
+                            DEDUPLICATION,
+                            "Raft executes a repeated request once, unless 'cluster.settings' has bugs: [no-sessions]")
+                    .of("raft"),
+            advice(
+                            CLIENT,
+                            DEDUPLICATION,
+                            "Raft executes a repeated request once, unless 'cluster.settings' has bugs: [no-sessions]")
+                    .of("raft"),
+            advice(SETTINGS + "|" + CLIENT, GUARANTEES, "a client demands this with guarantee: KEY")
+                    .of(WITH_GUARANTEES),
+            advice(
+                            SETTINGS + "|" + CLIENT,
+                            SESSIONS,
+                            "a client demands this, for example with guarantee: read-your-writes")
+                    .of(WITH_GUARANTEES),
+            advice(SETTINGS + "|" + CLIENT, SESSIONS + "|" + GUARANTEES, NO_GUARANTEES)
+                    .of(WITHOUT_GUARANTEES),
+            advice(
+                            "cluster|cluster.settings",
+                            "reads|read-from|follower-reads|stale-reads",
+                            WEAK_READS)
+                    .of("primary-backup"),
+            advice(SETTINGS, "follower-reads|read-from", WEAK_READS).of("raft"),
+            advice(
+                    SETTINGS,
+                    "consistency-level|level|cl",
+                    "each client has its own level, under the key 'consistency'"),
+            key(
+                    CLIENT,
+                    "consistency-level|level|cl|read-(consistency|concern|level)",
+                    "clients.consistency"),
+            advice(
+                    CLIENT,
+                    "write-(consistency|concern|level)",
+                    "write the level as 'writes' under 'consistency'"),
+            advice(
+                            CLIENT + "|" + STEP,
+                            "r|w|quorum",
+                            "write a level as 'consistency', or 'read-quorum' and 'write-quorum' under 'cluster.settings'")
+                    .of("quorum"),
+            advice(CLIENT, A_NODE, "'sees' lists the nodes that it asks, for example sees: [n1]"),
+            advice(CLIENT, "steps|ops|operations", TOP_SCRIPT),
+            advice("clients.workload", "script|steps", TOP_SCRIPT),
+            advice(
+                    CLIENT,
+                    "retries|max-retries|attempts",
+                    "write for example retry: 300ms; it tries again until its 'timeout'"),
+            key(CLIENT, "qps|rps|throughput", "clients.rate"),
+            key(CLIENT, "id", "clients.name"),
+            advice(
+                    "clients.workload.(register|counter)",
+                    "writes?|write-(ratio|share)",
+                    "'reads' is the share of reads and the others are writes, so reads: 0% only writes"),
+            key(STEP, A_NODE + "|to|on", "script.asks"),
+            key(STEP, "put|set|update", "script.write"),
+            key(STEP, "get", "script.read"),
+            key(STEP, "compare-and-(set|swap)", "script.cas"),
+            key(STEP, "consistency-level|level|cl", "script.consistency"),
+            key(STEP, "time", "script.at"),
+            advice(
+                    STEP,
+                    "increment|incr?|decrement|decr?|by",
+                    "'add' has the object and the amount, for example add: { x: 1 }"),
+            advice(
+                    STEP,
+                    "key|value",
+                    "an operation has its object and value, for example write: { x: 1 } or read: x"),
+            key("network", "delay|lag", "network.latency"),
+            advice("network", "rtt|ping", "'latency' is the time for one way"),
+            advice(
+                    "network",
+                    "jitter",
+                    "write a range, for example latency: { uniform: 1ms..5ms }"),
+            key("network", "drop|drop-rate|packet-loss", "network.loss"),
+            fault("kill|stop|fail", "crash"),
+            fault("freeze|suspend|gc-pause|hang", "pause"),
+            fault("drop|packet-loss|message-loss", "loss"),
+            fault("skew|clock-skew|clock-drift|clock-jump", "clock"),
+            fault("split|netsplit|split-brain|network-partition", "partition"),
+            fault("power-loss|power-failure|power-off", "power-cut"),
+            fault("duration", "for"),
+            fault("time|start", "at"),
+            fault("from", "at").when(A_TIME),
+            advice(FAULT, "to|end", "'for' is how long a fault lasts, for example for: 2s")
+                    .when(A_TIME),
+            advice(FAULT, "heal|recover|end", "a fault ends by its own 'for', for example for: 2s"),
+            advice(
+                    FAULT,
+                    "isolate|disconnect|cut",
+                    "write for example partition: [[leader], [others]]"),
+            advice(FAULT, "latency|lag", "write for example delay: { by: 200ms }"),
+            advice(FAULT, "between|link|from|to", LINK_ENDS),
+            advice(FAULT, "type|kind", "the kind is itself a key, for example pause: leader")
+                    .when("gc|gc-pause|freeze"),
+            advice(
+                    FAULT,
+                    A_NODE + "|on",
+                    "the kind has the target as its value, for example crash: n1 or pause: leader"),
+            advice(
+                    ON_LINKS,
+                    "between|link|" + A_NODE,
+                    "'from' and 'to' select the messages, for example from: n1, to: n2"),
+            key("faults.delay", "latency|lag|amount|time", "faults.delay.by"),
+            key(
+                    "faults.(loss|duplicate|corrupt|reorder)",
+                    "rate|probability|percent|chance|p",
+                    "share"),
+            key(ON_NODES, A_NODE, "on"),
+            advice(
+                    "faults.clock",
+                    "rate|speed",
+                    "'drift' is how much faster it runs, so drift: -90% is a tenth of the speed"),
+            advice(
+                    "faults.clock",
+                    "skew|offset|by",
+                    "write jump: 2s to set the clock forward, or drift: 10% to make it faster"),
+            advice("cluster.clocks.[^.]+", "skew", "write for example offset: 2s"));
+
+    /** For values that a key refuses. */
+    private static final List<Term> VALUES = List.of(
+            advice(
+                            "cluster",
+                            "protocol",
+                            "for eventual consistency write quorum, with read-quorum: 1 and write-quorum: 1")
+                    .when("eventual|dynamo|leaderless"),
+            advice("cluster", "protocol", "write primary-backup")
+                    .when("master-slave|leader-follower|primary-replica|single-leader"),
+            advice("cluster", "protocol", "write multi-primary").when("multi-leader|multi-master"),
+            value("read-repair", "sync|synchronous", "write blocking").of("quorum"),
+            value(
+                            "read-repair",
+                            "true|on|yes",
+                            "write blocking to repair before the answer, or async for after it")
+                    .of("quorum"),
+            value("read-repair", "false|off|no", "write none").of("quorum"),
+            value("handoff", "true|false", "hinted handoff is hints: VALUE").of("quorum"),
+            value("fencing", "false|off|no", "write none").of("primary-backup|lock"),
+            value("fencing", "true|on|yes", "write lease").of("primary-backup"),
+            value("fencing", "true|on|yes", "write token").of("lock"),
+            value("failover", "auto|automatic|true", "write majority").of("primary-backup"),
+            value("reads", "followers?|any|replicas?|stale|eventual", WEAK_READS)
+                    .of("raft"),
+            value("exchange|conflicts", GUARANTEES, NO_GUARANTEES).of("multi-primary"),
+            advice(
+                            LEVEL,
+                            "consistency|reads",
+                            "a client demands this with guarantee: VALUE, beside its level")
+                    .when(GUARANTEES)
+                    .of(WITH_GUARANTEES),
+            advice(
+                            LEVEL,
+                            "consistency|reads",
+                            "a client demands this with guarantee: monotonic-reads, beside its level")
+                    .when("monotonic")
+                    .of(WITH_GUARANTEES),
+            advice(
+                            LEVEL,
+                            "consistency|reads",
+                            "a client demands this with guarantee: read-your-writes, beside its level")
+                    .when(SESSIONS)
+                    .of("paxos|zab|primary-backup|lab-store"),
+            // Raft has the level session, and refuses it only for writes.
+            advice(
+                            LEVEL,
+                            "consistency|reads",
+                            "a client demands this with guarantee: read-your-writes, beside its level")
+                    .when(OWN_WRITES)
+                    .of("raft"),
+            advice(LEVEL, "consistency|reads", NO_GUARANTEES)
+                    .when(SESSIONS + "|" + GUARANTEES)
+                    .of(WITHOUT_GUARANTEES),
+            advice(
+                            STEP,
+                            "client",
+                            "each client needs an entry under 'clients', for example clients: [{ name: VALUE }]")
+                    .when("[a-z][\\w-]*"),
+            advice(
+                            FAULT,
+                            "gc",
+                            "for one pause write pause: VALUE, and for repeated ones gc: { on: VALUE, pause: 20ms, every: 1s }")
+                    .when("[a-z][\\w:-]*"));
+
+    /**
+     * What an author wrote, and where.
+     *
+     * @param section the keys from the top level down, with dots between them
+     * @param protocol empty if it is not known, or if a system chooses it
+     */
+    public record Guess(String section, String key, String value, String protocol) {}
+
+    /** What to write instead. */
+    public sealed interface Hint {
+        /** Another key, with its section. */
+        record Key(String section, String name) implements Hint {}
+
+        /** A sentence, for a word that has no key of its own. */
+        record Advice(String text) implements Hint {}
+    }
+
+    /** A row of the table, which has a pattern for each part of a guess. */
+    private record Term(Guess pattern, Hint hint) {
+        Term of(String protocols) {
+            return new Term(
+                    new Guess(pattern.section(), pattern.key(), pattern.value(), protocols), hint);
+        }
+
+        Term when(String values) {
+            return new Term(
+                    new Guess(pattern.section(), pattern.key(), values, pattern.protocol()), hint);
+        }
+
+        boolean fits(Guess guess) {
+            return guess.section().matches(pattern.section())
+                    && plain(guess.key()).matches(pattern.key())
+                    && (pattern.value().equals(ANY)
+                            || plain(guess.value()).matches(pattern.value()))
+                    && guess.protocol().matches(pattern.protocol());
+        }
+
+        Hint hintFor(Guess guess) {
+            if (hint instanceof Hint.Advice advice) {
+                return new Hint.Advice(advice.text()
+                        .replace("KEY", plain(guess.key()))
+                        .replace(
+                                "VALUE",
+                                pattern.value().equals(GUARANTEES)
+                                        ? plain(guess.value())
+                                        : guess.value()));
+            }
+            return hint instanceof Hint.Key key && key.section().isEmpty()
+                    ? new Hint.Key(guess.section(), key.name())
+                    : hint;
+        }
+    }
+
+    private FieldTerms() {}
+
+    /** The hint for a key that its section does not have. */
+    public static Optional<Hint> forKey(Guess guess) {
+        return first(KEYS, guess);
+    }
+
+    /** The hint for a value that its key refuses. */
+    public static Optional<Hint> forValue(Guess guess) {
+        return first(VALUES, guess);
+    }
+
+    private static Optional<Hint> first(List<Term> terms, Guess guess) {
+        return terms.stream()
+                .filter(term -> term.fits(guess))
+                .findFirst()
+                .map(term -> term.hintFor(guess));
+    }
+
+    private static String plain(String word) {
+        return word.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** A path without dots names a key of the section in which the word was written. */
+    private static Term key(String sections, String words, String path) {
+        int dot = path.lastIndexOf('.');
+        return new Term(
+                new Guess(sections, words, ANY, ANY),
+                new Hint.Key(path.substring(0, Math.max(0, dot)), path.substring(dot + 1)));
+    }
+
+    private static Term setting(String words, String name) {
+        return key(SETTINGS, words, "cluster.settings." + name);
+    }
+
+    private static Term fault(String words, String name) {
+        return key(FAULT, words, name);
+    }
+
+    private static Term advice(String sections, String words, String text) {
+        return new Term(new Guess(sections, words, ANY, ANY), new Hint.Advice(text));
+    }
+
+    private static Term value(String settings, String values, String text) {
+        return advice("cluster.settings", settings, text).when(values);
+    }
+}

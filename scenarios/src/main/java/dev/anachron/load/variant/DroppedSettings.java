@@ -1,0 +1,114 @@
+package dev.anachron.load.variant;
+
+import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Text;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.TreeWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a notice for a variant that replaces a map, and so loses settings that the scenario has. */
+public final class DroppedSettings {
+    /** The sections that describe the set-up; another fault, step or expectation is meant as a whole. */
+    private static final List<String> SECTIONS =
+            List.of("cluster", "network", "clients", "measure", "final-reads");
+
+    /** The key of such a map chooses a kind, so another key is another choice and no loss. */
+    private static final List<String> CHOICES = List.of("workload", "routing", "latency", "remote");
+
+    private DroppedSettings() {}
+
+    /**
+     * Compares a variant with the scenario as written.
+     *
+     * @param variant the scenario with all changes of the plan, since a later one may restore a setting
+     */
+    public static void notice(Mapping root, Plan plan, Mapping variant, Problems problems) {
+        for (Entry change : plan.changes()) {
+            List<String> path = Changes.split(change.key());
+            // An empty map can only be meant to drop everything.
+            if (Tree.entriesOf(change.value()).isEmpty() || !SECTIONS.contains(path.get(0))) {
+                continue;
+            }
+            List<String> lost = new ArrayList<>();
+            collect(root, variant, path, "", lost);
+            if (!lost.isEmpty()) {
+                problems.notice(
+                        change.place(),
+                        "the variant " + Text.quoted(plan.name()) + " replaces all of "
+                                + change.key() + ", and so drops " + String.join(", ", lost)
+                                + "; to change one value, write its whole path"
+                                + example(root, change.key(), change.value())
+                                + "; to drop one, give it the value null");
+            }
+        }
+    }
+
+    /** Names the first value in a map that differs from the scenario. */
+    private static String example(Mapping root, String path, Tree value) {
+        List<String> keys = Changes.split(path);
+        if (!(value instanceof Mapping map) || isChoice(keys)) {
+            Tree old = at(root, keys);
+            return old != null && TreeWriter.flow(old).equals(TreeWriter.flow(value))
+                    ? ""
+                    : ", such as " + path;
+        }
+        return map.entries().stream()
+                .map(entry -> example(root, path + "." + entry.key(), entry.value()))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static void collect(
+            Mapping root, Mapping variant, List<String> path, String prefix, List<String> lost) {
+        if (!(at(variant, path) instanceof Mapping now)) {
+            return;
+        }
+        for (Entry old : Tree.entriesOf(at(root, path))) {
+            List<String> below =
+                    Stream.concat(path.stream(), Stream.of(old.key())).toList();
+            if (now.find(old.key()) != null) {
+                collect(root, variant, below, prefix + old.key() + ".", lost);
+            } else if (!old.value().isNothing()
+                    && !isChoice(path)
+                    && !ofAnotherProtocol(root, variant, below)) {
+                lost.add(Text.quoted(prefix + old.key() + ": " + TreeWriter.flow(old.value())));
+            }
+        }
+    }
+
+    private static boolean isChoice(List<String> path) {
+        return CHOICES.contains(path.get(path.size() - 1));
+    }
+
+    /** The settings of one protocol mean nothing to another. */
+    private static boolean ofAnotherProtocol(Mapping root, Mapping variant, List<String> path) {
+        return String.join(".", path).matches("cluster[.](protocol|system|settings([.].*)?)")
+                && !protocol(root).equals(protocol(variant));
+    }
+
+    private static List<String> protocol(Mapping scenario) {
+        return Stream.of("protocol", "system")
+                .map(key -> Tree.textOf(at(scenario, List.of("cluster", key))))
+                .toList();
+    }
+
+    private static @Nullable Tree at(@Nullable Tree tree, List<String> path) {
+        if (path.isEmpty()) {
+            return tree;
+        }
+        List<String> rest = path.subList(1, path.size());
+        if (tree instanceof Tree.Items list) {
+            int number = Changes.numberOf(list, path.get(0));
+            return number == 0 ? null : at(list.items().get(number - 1), rest);
+        }
+        return tree instanceof Mapping map ? at(map.value(path.get(0)), rest) : null;
+    }
+}
