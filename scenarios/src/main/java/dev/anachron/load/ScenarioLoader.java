@@ -420,7 +420,7 @@ public final class ScenarioLoader {
             if (lenient) {
                 own.tolerate();
             }
-            DroppedSettings.notice(root, plan, tree, own);
+            DroppedSettings.notice(root, plan, own);
             KeyAdvice.give(tree, plan.changes(), catalogues, own);
             found.add(plan, own);
             problems.addNoticesOf(own);
@@ -437,7 +437,7 @@ public final class ScenarioLoader {
                 variants.all.add(new Variant(
                         plan.name(),
                         changed ? "" : story,
-                        changes(plan),
+                        changes(root, plan),
                         setup,
                         anotherSeed
                                 ? AnotherSeed.expectations(content.expectations())
@@ -565,26 +565,14 @@ public final class ScenarioLoader {
                 : written.substring(0, LONGEST_CHANGE) + "…";
     }
 
-    private static List<String> changes(Plan plan) {
+    private static List<String> changes(Mapping root, Plan plan) {
         return plan.changes().stream()
+                .map(entry -> DroppedSettings.withoutNulls(root, entry))
                 .filter(entry ->
                         !EXPLAINED_ELSEWHERE.contains(Changes.split(entry.key()).get(0)))
                 .filter(entry -> !entry.key().endsWith(".note"))
-                .map(entry -> entry.key() + ": " + shown(withoutNulls(withoutNotes(entry.value()))))
+                .map(entry -> entry.key() + ": " + shown(withoutNotes(entry.value())))
                 .toList();
-    }
-
-    /** A null in a map only confirms that the variant drops a setting. */
-    private static Tree withoutNulls(Tree tree) {
-        return tree instanceof Mapping map
-                ? new Mapping(
-                        map.place(),
-                        map.entries().stream()
-                                .filter(entry -> !entry.value().isNothing())
-                                .map(entry -> new Entry(
-                                        entry.place(), entry.key(), withoutNulls(entry.value())))
-                                .toList())
-                : tree;
     }
 
     /** A note says what happens, which may be false after a change of the set-up. */

@@ -24,12 +24,37 @@ public final class DroppedSettings {
 
     private DroppedSettings() {}
 
-    /**
-     * Compares a variant with the scenario as written.
-     *
-     * @param variant the scenario with all changes of the plan, since a later one may restore a setting
-     */
-    public static void notice(Mapping root, Plan plan, Mapping variant, Problems problems) {
+    /** The change without the nulls that confirm a loss, so that the set-up and its fingerprint stay the same. */
+    public static Entry withoutNulls(Mapping root, Entry change) {
+        List<String> path = Changes.split(change.key());
+        return SECTIONS.contains(path.get(0))
+                ? new Entry(change.place(), change.key(), withoutNulls(root, path, change.value()))
+                : change;
+    }
+
+    private static Tree withoutNulls(Mapping root, List<String> path, Tree value) {
+        if (!(value instanceof Mapping map)) {
+            return value;
+        }
+        List<Entry> kept = new ArrayList<>();
+        for (Entry entry : map.entries()) {
+            List<String> below =
+                    Stream.concat(path.stream(), Stream.of(entry.key())).toList();
+            if (!entry.value().isNothing() || isChoice(path) || at(root, below) == null) {
+                kept.add(new Entry(
+                        entry.place(), entry.key(), withoutNulls(root, below, entry.value())));
+            }
+        }
+        return new Mapping(map.place(), kept);
+    }
+
+    /** Compares a variant with the scenario as written. */
+    public static void notice(Mapping root, Plan plan, Problems problems) {
+        // All changes count, since a later one may restore a setting.
+        Mapping variant = root;
+        for (Entry change : plan.changes()) {
+            variant = Changes.apply(variant, change, new Problems());
+        }
         for (Entry change : plan.changes()) {
             List<String> path = Changes.split(change.key());
             // An empty map can only be meant to drop everything.

@@ -43,7 +43,8 @@ public final class ResolvedYaml {
             tree = tree.with(
                     new Entry(NOWHERE, "base", new Scalar(plan.tree().place(), plan.name())));
             for (Entry change : plan.changes()) {
-                tree = Changes.apply(tree, change, plan.name(), problems);
+                tree = Changes.apply(
+                        tree, DroppedSettings.withoutNulls(root, change), plan.name(), problems);
             }
         }
         for (String list : List.of("script", "faults", "nemesis")) {
