@@ -84,7 +84,7 @@ final class PorcupineJson {
     private void element(Operation operation, JsonObject node) {
         node.put("ClientId", clients.of(operation.process()));
         interval(operation.invokedNanos(), operation.latestEffectNanos(), node);
-        node.put("Description", operation.text());
+        node.put("Description", operation.traceText());
         node.put(
                 "Metadata",
                 operation.servedBy() == null ? "" : "answered by " + operation.servedBy());

@@ -152,7 +152,7 @@ final class TraceEvents {
         JsonObject node =
                 node("X", place(operation.client().name()), OPERATIONS, operation.invokedNanos());
         node.put("dur", micros(Math.max(0, endNanos - operation.invokedNanos())));
-        node.put("cat", operation.outcome().text()).put("name", operation.text());
+        node.put("cat", operation.outcome().text()).put("name", operation.traceText());
         put(node);
     }
 

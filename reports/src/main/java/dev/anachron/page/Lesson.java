@@ -1,6 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.answer.AuthorTemplates;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
@@ -227,7 +228,7 @@ public record Lesson(List<Question> questions) {
                     violated(judged, finding, end(judged, stop)),
                     wrong.id(),
                     wrong.client() + " receives the acknowledgement of its "
-                            + wrong.command().text() + ". Will it last?",
+                            + CommandWords.owned(wrong.command()) + ". Will it last?",
                     CHOICES,
                     NO,
                     last,
@@ -286,7 +287,7 @@ public record Lesson(List<Question> questions) {
         return operation.client()
                 + (operation.isRead()
                         ? " reads " + operation.command().key()
-                        : " asks for " + operation.command().text())
+                        : " asks for " + CommandWords.named(operation.command()))
                 + ". ";
     }
 

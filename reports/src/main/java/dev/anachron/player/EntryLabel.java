@@ -1,10 +1,10 @@
 package dev.anachron.player;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.report.DescriptionParts;
-import dev.anachron.report.DescriptionParts.Assignment;
 import dev.anachron.report.DescriptionParts.Request;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The content of a log's entry, with the short texts for its cell in a picture. */
 public record EntryLabel(Described content, String text) implements Described {
     private static final String WRITE = new Command.Write("", 0).function();
-    private static final String ADD = new Command.Add("", 0).function();
 
     EntryLabel(Described content) {
-        this(content, content.text());
+        this(content, CommandWords.of(content));
     }
 
     /** Entries of a stored trace have only their descriptions, so nothing else may count. */
@@ -46,9 +45,6 @@ public record EntryLabel(Described content, String text) implements Described {
         List<Described> parts = DescriptionParts.of(content);
         List<Described> command = parts.subList(request(parts) + 1, parts.size());
         String function = command.size() < 2 ? "" : command.get(0).text();
-        if (function.equals(ADD) && command.get(1) instanceof Assignment sum) {
-            return sum.key() + (sum.number() < 0 ? " " : " +") + sum.number();
-        }
         return DescriptionParts.text(
                 command.subList(function.equals(WRITE) ? 1 : 0, command.size()));
     }

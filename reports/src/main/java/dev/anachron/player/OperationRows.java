@@ -1,6 +1,7 @@
 package dev.anachron.player;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -59,7 +60,7 @@ final class OperationRows {
         invoked.add(operation.invokedNanos());
         returned.add(never ? -1 : returnedNanos - operation.invokedNanos());
         outcome.add(words.number(operation.outcome().text()));
-        call.add(words.number(operation.command().text()));
+        call.add(words.number(CommandWords.of(operation.command())));
         brief.add(words.number(CommandLabel.brief(operation.command())));
         String written = CommandLabel.argument(operation.command());
         argument.add(written.isEmpty() ? WordTable.NONE : words.number(written));

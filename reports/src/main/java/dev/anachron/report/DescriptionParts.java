@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -103,10 +104,10 @@ public final class DescriptionParts implements Description {
         return parts.isEmpty() ? "" : parts.get(0).text();
     }
 
-    /** The parts as one line. */
+    /** The parts as one line, for a label. */
     public static String text(List<Described> parts) {
         Described all = to -> parts.forEach(part -> part.describe(to));
-        return all.text();
+        return CommandWords.brief(all);
     }
 
     private Description add(Described part) {

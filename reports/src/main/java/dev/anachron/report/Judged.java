@@ -32,6 +32,7 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Fact;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -420,12 +421,18 @@ public record Judged(
                 .computeIfAbsent(finding.verdict(), verdict -> Explanation.of(verdict, dossier));
         // The story of an overload has all earlier faults, since any of them may have begun it.
         RerunSentences reruns = new RerunSentences(this, finding);
-        return new Claims(all).has(Path.Queue.class)
-                ? all.stream()
-                        .filter(one -> !(one instanceof Step.Fault fault
-                                && reruns.isHarmless(fault.event())))
-                        .toList()
-                : all;
+        if (!new Claims(all).has(Path.Queue.class)) {
+            return all;
+        }
+        List<Claim> kept = new ArrayList<>(all);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            if (all.get(i) instanceof Step.Fault fault && reruns.isHarmless(fault.event())) {
+                // Who led is told only for the fault that follows.
+                kept.subList(i > 0 && all.get(i - 1) instanceof Step.Led ? i - 1 : i, i + 1)
+                        .clear();
+            }
+        }
+        return List.copyOf(kept);
     }
 
     public boolean refuted() {

@@ -115,7 +115,7 @@ class CoordinationCasesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        failed-addition-read | line 2      p6 add & fits p6's add x=3 & :info, not :fail
+        failed-addition-read | line 2      p6 add & fits p6's addition of 3 to x & :info, not :fail
         failed-write-read    | line 3      p1 write & line 5 & :info, not :fail
         too-large-sum        | at 0.004 s, but only 19 can have been added
         """)

@@ -39,7 +39,7 @@ class CopyCasesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         paused-primary-read | linearizable     | n2's Replicate had reached it at 2.500 s                       | since it had no fencing               |
         late-put            | belated-writes   | held back since 0.100 s & x=1 the timestamp 0.751 s            | held back since                    | timestamp 0.751 s
-        gossip-retry-twice  | linearizable     | n1 executed a's add n=5. & answer from n1 to a & again, to n2  | again, as if it were a new request    | second time
+        gossip-retry-twice  | linearizable     | n1 executed a's addition of 5 to n. & answer from n1 to a & again, to n2  | again, as if it were a new request    | second time
         retried-write       | linearizable     | n2 executed a's write x=1 again                                | sent write x=1 again                               | second time
         nothing-saved       | durability       | saved nothing to its disk and sent nothing                     | n1 had saved nothing to its disk       | crashed
         last-arrival        | convergence      | n1 got b's write x=2 after & n2 got a's write x=1 after        | and kept the one that came last   | x = 2
@@ -54,10 +54,10 @@ class CopyCasesTest {
         half-written        | linearizable     | n2 looked only at its own copy, which had write x=2            | n1 and n2 had write x=2 then            | answered
         nine-replicas       | linearizable     | had confirmed it                                               | did not overlap                       | confirmed
         never-repaired      | convergence      | still disagreed about x                                        | n3, which was down                      | confirmed
-        lost-like           | durability       | replaced a's add n=1 by b's add n=2                            | been made without it                  | n = 2
+        lost-like           | durability       | replaced a's addition of 1 to n by b's addition of 2 to n                            | been made without it                  | n = 2
         hint-expires        | durability       | only as a hint & discarded its hint                            | kept it only as a hint                 | only a hint
         forgotten-delete    | durability       | n3 still had a's write x=1                                     | no tombstone                   | forgotten
-        greatest-sum        | durability       | 3 and 5 gave 5                                                 | only the greater sum                  | add n=3
+        greatest-sum        | durability       | 3 and 5 gave 5                                                 | only the greater sum                  | addition of 3 to n
         first-value         | convergence      | still disagreed about x                                        | kept the value that it had first      | x = 1
         item-returns        | returned-items   | came back                                                      | forgets removals                      | answered
         two-claims          | linearizable     | n3 did not have a's put-if-absent                              | that did not have the other          |

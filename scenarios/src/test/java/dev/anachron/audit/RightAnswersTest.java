@@ -91,7 +91,7 @@ class RightAnswersTest {
         own-write-from-the-disk | base                | durability      | \
         n1 still had c1's write x=1 on its disk.                                                       | something new
         two-additions-at-once   | base                | linearizable    | \
-        So b's add likes=1 and a's add likes=1 were each answered by a node that did not have the other.                                   | not counted
+        So b's addition of 1 to likes and a's addition of 1 to likes were each answered by a node that did not have the other.                                   | not counted
         rings-by-two-clocks     | a-step-apart        | linearizable    | \
         By then the clock of n1 was 3 s ahead.                                                       | did not answer
         disk-from-a-backup      | base                | durability      | \

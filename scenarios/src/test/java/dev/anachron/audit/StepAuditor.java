@@ -13,6 +13,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -47,6 +48,8 @@ final class StepAuditor {
         } else if (step instanceof Step.Stated stated) {
             return auditor.happened(stated.noted(), step)
                     && new LockAuditor(auditor).foreignRelease(stated.noted()).isEmpty();
+        } else if (step instanceof Step.Led led) {
+            return hadLed(led);
         } else if (step instanceof Step.Unaware unaware) {
             return wasUnaware(unaware);
         } else if (step instanceof Step.Disturbed disturbed) {
@@ -116,6 +119,27 @@ final class StepAuditor {
         return operation.command() instanceof Command.Transaction
                 ? TransactionNumbers.of(auditor.run).of(operation.id())
                 : 0;
+    }
+
+    /** A fault struck at that moment, the node still had the role, and no node of its shard had led a later epoch. */
+    private boolean hadLed(Step.Led led) {
+        NodeId node = led.role().node();
+        Fact.Role role = (Fact.Role) led.role().fact();
+        return auditor.isInTrace(led.role())
+                && role.leads()
+                && led.role().atNanos() < led.atNanos()
+                && role.equals(Ledger.after(trace, led.atNanos() - 1).of(node).role)
+                && trace.events().stream()
+                        .anyMatch(one -> one.atNanos() == led.atNanos()
+                                && (one instanceof FaultChanged || one instanceof ProcessChanged))
+                && trace.of(Noted.class)
+                        .filter(one -> one.atNanos() < led.atNanos())
+                        .filter(one -> one.fact() instanceof Fact.Role other
+                                && other.leads()
+                                && other.epoch() > role.epoch())
+                        .noneMatch(one -> trace.shards().all().stream()
+                                .anyMatch(shard ->
+                                        shard.nodes().containsAll(List.of(node, one.node()))));
     }
 
     /** The node still led, and had handled nothing that the later leader had sent as such, or that named its epoch. */

@@ -38,7 +38,7 @@ class StoryCasesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         two-liars               |   | Only n2 had accepted it & but n1 and n4 could lie about their votes.       | No node had
         still-has-it            |   | n1 lost power. & its disk did not have write x=1 & no node has it          | still has it
-        forgot-not-concurrent   |   | When n1 restarted, its disk did not have add likes=5.                  | each was answered
+        forgot-not-concurrent   |   | When n1 restarted, its disk did not have the addition of 5 to likes.                  | each was answered
         power-cut-told-as-crash |   | n1 lost power. & T1's write x=110 was lost after the commit             | crashed
         outage-sleeping-voter   |   | n3 refused n2 12 times & than that of          | had no majority
         story-no-clock          |   | The wall clock of q jumped back by 200 ms. & Rerun without the clock fault  | not known
@@ -107,7 +107,7 @@ class StoryCasesTest {
             never-offered           |   | ranked above | n1 kept
             short-wait              |   | 0.649 s n2 waited | ms. n2 waited
             successor-only-read     |   | c1's write arrived after c2 | both wrote
-            replaced-before-crash   |   | n2 replaced c2's add likes=1 | its disk
+            replaced-before-crash   |   | n2 replaced c2's addition of 1 to likes | its disk
             paused-primary          |   | n2 and n3 were still paused | waited for [^;.]*, but
             paused-afterwards       |   | on the network | were paused
             needless-message        |   | the greater timestamp wins | from n2 to n3 was still on its way
@@ -190,6 +190,26 @@ class StoryCasesTest {
                 .contains(
                         "0.554 s  n3 got the copy of n2, which still had \"eggs\".",
                         "So \"eggs\" came back");
+    }
+
+    @Test
+    void aStorySaysWhoLedBeforeItsFault() {
+        assertThat(lesson("dethroned-leader", "local"))
+                .containsPattern(
+                        "n2 had been the leader in term 1 since 0.253 s. +2.000 s +A network partition")
+                .containsOnlyOnce("had been the leader");
+    }
+
+    @Test
+    void anAdditionReadsAsOneWithItsResult() {
+        assertThat(lesson("monotonic-reads", "roaming"))
+                .contains("its addition of 1 to likes, which made it 2.", "c2 read likes = 2")
+                .doesNotContain("likes=1", "had been the leader");
+    }
+
+    private String lesson(String name, String variant) {
+        return Ran.of("run", name, "--variant", variant, "--no-report", "--out", out.toString())
+                .unwrapped();
     }
 
     @Test

@@ -1,28 +1,57 @@
 package dev.anachron.base;
 
+import dev.anachron.base.CommandWords.Addition;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a description as one line of text, for transcripts and messages. */
 final class Wording implements Description {
+    private static final String ADD = "add";
     private static final String UP_TO_ENTRY = ", up to entry";
 
     private final StringBuilder line = new StringBuilder(80);
 
     private final boolean prose;
 
-    private Wording(boolean prose) {
+    /** Null keeps the words of the description. */
+    private final @Nullable Addition addition;
+
+    /** Where the line ended after the latest word {@link #ADD}. */
+    private int afterAdd = -1;
+
+    private boolean reworded;
+
+    private Wording(boolean prose, @Nullable Addition addition) {
         this.prose = prose;
+        this.addition = addition;
     }
 
     static String of(Described described) {
-        Wording wording = new Wording(false);
+        Wording wording = new Wording(false, null);
         described.describe(wording);
         return wording.line.toString();
     }
 
+    /** The object's own text, unless it has an addition. */
+    static String of(Described described, Addition addition) {
+        return new Wording(false, addition).textOf(described);
+    }
+
+    private String textOf(Described other) {
+        if (addition != null) {
+            Wording inner = new Wording(false, addition);
+            other.describe(inner);
+            if (inner.reworded) {
+                reworded = true;
+                return inner.line.toString();
+            }
+        }
+        return other.text();
+    }
+
     /** The line with rounded times, for sentences. */
     static String prose(Described described) {
-        Wording wording = new Wording(true);
+        Wording wording = new Wording(true, CommandWords.PLAIN);
         described.describe(wording);
         return wording.line.toString();
     }
@@ -43,6 +72,9 @@ final class Wording implements Description {
     @Override
     public Description word(String word) {
         next().append(prose ? translated(word) : word);
+        if (addition != null && word.equals(ADD)) {
+            afterAdd = line.length();
+        }
         return this;
     }
 
@@ -100,7 +132,14 @@ final class Wording implements Description {
 
     @Override
     public Description assign(String key, long number) {
-        return put(key, number);
+        if (addition == null || afterAdd != line.length()) {
+            return put(key, number);
+        }
+        line.setLength(afterAdd - ADD.length());
+        line.append(addition.of(key, number));
+        afterAdd = -1;
+        reworded = true;
+        return this;
     }
 
     @Override
@@ -124,7 +163,7 @@ final class Wording implements Description {
         if (other instanceof Value.Int item) {
             return value(item.number()); // a set has thousands, which need no text of their own
         }
-        next().append(other.text());
+        next().append(textOf(other));
         return this;
     }
 
@@ -132,7 +171,7 @@ final class Wording implements Description {
     public Description list(List<? extends Described> items) {
         String separator = " [";
         for (Described item : items) {
-            line.append(separator).append(item.text());
+            line.append(separator).append(textOf(item));
             separator = ", ";
         }
         if (!items.isEmpty()) {

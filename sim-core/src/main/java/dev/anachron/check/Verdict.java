@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -138,7 +139,7 @@ public record Verdict(
             return new Evidence(
                     -1,
                     noted.atNanos(),
-                    noted.node() + ": " + noted.fact().text(),
+                    noted.node() + ": " + CommandWords.of(noted.fact()),
                     noted,
                     Version.NONE);
         }

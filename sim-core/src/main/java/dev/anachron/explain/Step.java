@@ -30,6 +30,9 @@ public sealed interface Step extends Claim {
     /** A node recorded a fact. */
     record Stated(long atNanos, Noted noted) implements Step {}
 
+    /** A node had led since it took this role, and no other had taken over, when the first fault of the story began. */
+    record Led(long atNanos, Noted role) implements Step {}
+
     /** A node still led, and did not know of a later leader. */
     record Unaware(long atNanos, Noted own, Noted later) implements Step {}
 

@@ -1,6 +1,7 @@
 package dev.anachron.history;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -133,7 +134,16 @@ public record Operation(
 
     /** {@code read x → 3}, or {@code write x=4 (info)}. */
     public String textWithoutClient() {
+        return CommandWords.of(command) + ending();
+    }
+
+    /** As {@link #text}, but with the command as the trace has it, for files that programs read. */
+    public String traceText() {
+        return client + " " + command.text() + ending();
+    }
+
+    private String ending() {
         String result = ok() && command.answers() ? " → " + Value.brief(value) : "";
-        return command.text() + result + (ok() ? "" : " (" + outcome.text() + ")");
+        return result + (ok() ? "" : " (" + outcome.text() + ")");
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.history;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 
 /**
@@ -10,9 +11,9 @@ public interface OperationWords {
     /** The words of the commands themselves. */
     OperationWords USUAL = new OperationWords() {};
 
-    /** {@code read x}. */
+    /** {@code read x}, after the name of its client: "c1's …". */
     default String command(Operation operation) {
-        return operation.command().text();
+        return CommandWords.owned(operation.command());
     }
 
     /** {@code read x → 3}. */

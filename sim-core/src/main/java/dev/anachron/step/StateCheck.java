@@ -1,5 +1,6 @@
 package dev.anachron.step;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.Fingerprint;
 import dev.anachron.base.SimTime;
@@ -50,8 +51,9 @@ final class StateCheck implements StepCheck {
                 && other.entry().position() < apply.entry().position()) {
             group.report(
                     StepRule.EXECUTED_ONCE,
-                    noted.node() + " executed " + apply.content().text() + " again as the entry "
-                            + apply.entry() + ", after the entry " + other.entry(),
+                    noted.node() + " executed " + CommandWords.named(apply.content())
+                            + " again as the entry " + apply.entry() + ", after the entry "
+                            + other.entry(),
                     first,
                     noted);
         }
@@ -66,7 +68,8 @@ final class StateCheck implements StepCheck {
                 && other.effective() != apply.effective()) {
             group.report(
                     StepRule.ONE_STATE_PER_POSITION,
-                    "the entry " + apply.entry() + " " + apply.content().text() + " had "
+                    "the entry " + apply.entry() + " " + CommandWords.named(apply.content())
+                            + " had "
                             + (apply.effective() ? "an" : "no") + " effect on " + noted.node()
                             + ", unlike on " + first.node() + " at "
                             + SimTime.moment(first.atNanos()),

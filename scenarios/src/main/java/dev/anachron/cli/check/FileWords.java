@@ -1,6 +1,7 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.histories.Format;
@@ -28,7 +29,7 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
     public String command(Operation operation) {
         String term = term(operation);
         return term == null || operation.command() instanceof Command.Dequeue
-                ? operation.command().text()
+                ? CommandWords.owned(operation.command())
                 : term;
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.cli.run;
 
 import dev.anachron.answer.Answer;
+import dev.anachron.base.CommandWords;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.AimedSlide;
 
@@ -45,7 +46,7 @@ final class ChartPaths {
                         : Answer.of(report).text())
                 + report.main().run().history().operations().stream()
                         .limit(COMMANDS_AT_MOST)
-                        .map(one -> one.command().text())
+                        .map(one -> CommandWords.of(one.command()))
                         .collect(Collectors.joining());
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -25,7 +26,7 @@ public final class LeaderCompleteness extends Invariant {
     private record Committed(Fact.Append entry, long term, NodeId node, long atNanos) {
         /** {@code 7@2 write x=1}. */
         String text() {
-            return entry.entry() + " " + entry.content().text();
+            return entry.entry() + " " + CommandWords.of(entry.content());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -71,8 +72,8 @@ public final class LogMatching extends Invariant {
             return differs(
                     noted,
                     first,
-                    append.entry() + " is \"" + append.content().text() + "\"",
-                    "\"" + first.content().text() + "\"");
+                    append.entry() + " is \"" + CommandWords.of(append.content()) + "\"",
+                    "\"" + CommandWords.of(first.content()) + "\"");
         }
         return first.termBefore() == termBefore
                 ? null

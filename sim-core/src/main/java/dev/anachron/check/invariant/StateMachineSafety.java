@@ -1,5 +1,6 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
@@ -92,10 +93,11 @@ public final class StateMachineSafety extends Invariant {
         }
         return broken(
                 noted.node() + " applied " + apply.entry() + " "
-                        + apply.content().text() + " at "
+                        + CommandWords.named(apply.content()) + " at "
                         + SimTime.moment(noted.atNanos()) + ", but " + first.node()
                         + " had applied " + ((Fact.Apply) first.fact()).entry() + " "
-                        + ((Fact.Apply) first.fact()).content().text() + " at that index at "
+                        + CommandWords.named(((Fact.Apply) first.fact()).content())
+                        + " at that index at "
                         + SimTime.moment(first.atNanos()) + ".",
                 Evidence.of(first),
                 Evidence.of(noted));

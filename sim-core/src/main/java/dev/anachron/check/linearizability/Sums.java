@@ -4,6 +4,7 @@ import static dev.anachron.check.Operations.delta;
 import static dev.anachron.check.Operations.sum;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
@@ -79,7 +80,8 @@ final class Sums {
                 .findFirst()
                 .map(o -> wording(
                         seer,
-                        o.client() + "'s " + o.command().text() + " had already returned "
+                        o.client() + "'s " + CommandWords.owned(o.command())
+                                + " had already returned "
                                 + o.value().text() + " at "
                                 + words.moment(o.returnedNanos(), seer.invokedNanos())
                                 + ", and the counter only grows.",
@@ -97,7 +99,7 @@ final class Sums {
                 .findFirst()
                 .map(o -> wording(
                         seer,
-                        o.client() + "'s " + o.command().text() + " returned "
+                        o.client() + "'s " + CommandWords.owned(o.command()) + " returned "
                                 + o.value().text()
                                 + " at " + words.moment(o.returnedNanos(), seer.invokedNanos())
                                 + ", too, although one of the two came first.",

@@ -3,6 +3,7 @@ package dev.anachron.check.linearizability;
 import static dev.anachron.check.Operations.writtenOrRead;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
@@ -123,7 +124,7 @@ record Wording(String sentence, List<Operation> operations) {
         }
         return wording(
                 asked(read, write, words) + ", but " + write.client() + "'s "
-                        + write.command().text() + " had already been acknowledged at "
+                        + CommandWords.owned(write.command()) + " had already been acknowledged at "
                         + words.moment(write.returnedNanos(), read.invokedNanos())
                         + (source == null
                                 ? "."
@@ -265,7 +266,7 @@ record Wording(String sentence, List<Operation> operations) {
     private static String happened(Operation operation) {
         return operation.isRead()
                 ? operation.client() + " had already read " + operation.value().text()
-                : operation.client() + "'s " + operation.command().text()
+                : operation.client() + "'s " + CommandWords.owned(operation.command())
                         + " had already been acknowledged";
     }
 
@@ -273,7 +274,7 @@ record Wording(String sentence, List<Operation> operations) {
         return operation.client()
                 + (operation.isRead()
                         ? "'s read of " + operation.value().text()
-                        : "'s " + operation.command().text());
+                        : "'s " + CommandWords.owned(operation.command()));
     }
 
     private static Wording general(

@@ -1,6 +1,7 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
@@ -71,8 +72,8 @@ final class FinalValues {
         if (!lost.isEmpty()) {
             return Verdict.invalid(
                     items.isEmpty()
-                            ? lost.get(0).command().text() + " is lost: " + name + " returned "
-                                    + Value.brief(read.value()) + "."
+                            ? CommandWords.named(lost.get(0).command()) + " is lost: " + name
+                                    + " returned " + Value.brief(read.value()) + "."
                             : NothingLost.named(items) + " lost: " + name + " does not have "
                                     + (items.size() == 1 ? "it." : "them."),
                     List.of(Evidence.of(lost.get(0)), Evidence.of(read)));

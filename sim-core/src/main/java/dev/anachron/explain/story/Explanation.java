@@ -58,10 +58,11 @@ public final class Explanation {
     public static List<Claim> of(Verdict verdict, Dossier run) {
         Violation violation = Violations.of(verdict, run);
         List<Claim> claims = new ArrayList<>(TransactionStories.of(violation, run));
+        Dossier part = claims.isEmpty() ? Violations.part(violation, verdict, run) : run;
         if (claims.isEmpty()) {
-            claims.addAll(
-                    of(violation, run, new StoryBuilder(Violations.part(violation, verdict, run))));
+            claims.addAll(of(violation, run, new StoryBuilder(part)));
         }
+        LeaderAtFault.insertInto(claims, part);
         LargestBreach.of(verdict, violation, run)
                 .filter(remark -> !claims.isEmpty())
                 .ifPresent(claims::add);

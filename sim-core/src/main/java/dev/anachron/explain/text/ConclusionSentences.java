@@ -1,6 +1,7 @@
 package dev.anachron.explain.text;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
@@ -76,7 +77,7 @@ record ConclusionSentences(Notation say) {
                     ? "in the end the deleted value is there again"
                     : "in the end no node has it";
         }
-        return write.command().text() + " was lost: it had been acknowledged to "
+        return CommandWords.named(write.command()) + " was lost: it had been acknowledged to "
                 + say.name(write.client()) + ", but " + end + ".";
     }
 
@@ -95,7 +96,7 @@ record ConclusionSentences(Notation say) {
         } else if (conclusion instanceof Conclusion.WentBack back) {
             return client + wentBack(back, operation, back.before()) + ".";
         } else if (conclusion instanceof Conclusion.TookEffectLate late) {
-            return operation.command().text() + " appeared after " + client
+            return CommandWords.named(operation.command()) + " appeared after " + client
                     + " had given up, and after " + say.name(late.missed().client())
                     + " had not found it.";
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
@@ -128,7 +129,8 @@ record ConclusionSentences(Notation say) {
             }
             return client + " was told "
                     + (!operation.isRead()
-                            ? operation.command().text() + " → " + Value.brief(operation.value())
+                            ? CommandWords.of(operation.command()) + " → "
+                                    + Value.brief(operation.value())
                             : found
                                     ? Notation.answer(operation, null)
                                     : "that " + key + " had no value")
@@ -192,7 +194,7 @@ record ConclusionSentences(Notation say) {
                         ? "."
                         : ", and " + say.own(update.lost()) + " is lost: "
                                 + say.name(update.by().client()) + " had not seen it when it made "
-                                + update.by().command().text() + ".");
+                                + CommandWords.named(update.by().command()) + ".");
     }
 
     private String broken(List<Noted> facts) {

@@ -1,5 +1,6 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
@@ -307,7 +308,7 @@ record ConsensusSentences(Notation say) {
         return parts.command()
                 .map(command -> parts.client()
                         .map(client -> say.request(client, command))
-                        .orElse(command.text()))
-                .orElseGet(() -> "\"" + content.text() + "\"");
+                        .orElse(CommandWords.named(command)))
+                .orElseGet(() -> "\"" + CommandWords.of(content) + "\"");
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.explain.text;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
@@ -24,17 +25,15 @@ record FactSentences(Notation say) {
                     + vote.epoch();
         } else if (fact instanceof Fact.Append append) {
             return node + " put " + say.entry(append.entry()) + " into its log: "
-                    + new Contents(append.content())
-                            .command()
-                            .orElse(append.content())
-                            .text();
+                    + CommandWords.of(
+                            new Contents(append.content()).command().orElse(append.content()));
         } else if (fact instanceof Fact.Apply apply) {
             return node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
         } else if (fact instanceof Fact.Chosen chosen) {
             return node + " took this to be chosen for instance "
-                    + chosen.proposal().position() + ": " + chosen.value().text();
+                    + chosen.proposal().position() + ": " + CommandWords.of(chosen.value());
         } else if (fact instanceof Fact.Accepted accepted) {
-            return node + " accepted " + accepted.value().text() + " for instance "
+            return node + " accepted " + CommandWords.named(accepted.value()) + " for instance "
                     + accepted.proposal().position() + " in " + say.era() + " "
                     + accepted.proposal().epoch();
         } else if (fact instanceof Fact.Commit commit) {
@@ -72,7 +71,7 @@ record FactSentences(Notation say) {
                     + " without a sign of life from " + say.name(Znodes.client(end.session()))
                     + ", and ended its session";
         }
-        return node + " noted: " + fact.text();
+        return node + " noted: " + CommandWords.of(fact);
     }
 
     private String lease(Fact.Lease lease, NodeId node) {

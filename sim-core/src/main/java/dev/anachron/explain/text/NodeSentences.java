@@ -1,5 +1,6 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Digits;
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.SimTime;
@@ -35,7 +36,7 @@ record NodeSentences(Notation say) {
                     + ".";
         } else if (claim instanceof NodeClaim.Unread unread) {
             return say.name(unread.operation().client()) + " sent "
-                    + unread.operation().command().text() + " without having read "
+                    + CommandWords.named(unread.operation().command()) + " without having read "
                     + say.own(unread.other()) + ".";
         } else if (claim instanceof NodeClaim.SameId same) {
             return "the id " + Value.brief(same.operation().value()) + " was given twice.";

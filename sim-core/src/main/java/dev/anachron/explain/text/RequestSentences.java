@@ -1,5 +1,6 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -12,7 +13,7 @@ record RequestSentences(Notation say) {
     String of(ReplicationClaim.OfRequest claim) {
         Operation operation = claim.operation();
         String client = say.name(operation.client());
-        String command = operation.command().text();
+        String command = CommandWords.named(operation.command());
         if (claim instanceof ReplicationClaim.Executed executed) {
             return say.name(executed.node()) + " executed " + say.own(operation)
                     + (executed.again() ? " again, as if it were a new request." : ".");

@@ -1,5 +1,6 @@
 package dev.anachron.explain.text;
 
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.HeldVersion;
@@ -35,12 +36,13 @@ record VersionSentences(Notation say) {
         }
         ReplicationClaim.HintDiscarded discarded = (ReplicationClaim.HintDiscarded) claim;
         return say.name(discarded.node()) + " discarded its hint of "
-                + discarded.write().command().text() + " before any replica had stored it.";
+                + CommandWords.named(discarded.write().command())
+                + " before any replica had stored it.";
     }
 
     /** {@code ann's write x=1}. */
     private String write(Stamp stamp) {
-        return say.name(stamp.client()) + "'s " + stamp.command().text();
+        return say.name(stamp.client()) + "'s " + CommandWords.owned(stamp.command());
     }
 
     private static String noun(Stamp stamp) {
@@ -87,7 +89,7 @@ record VersionSentences(Notation say) {
 
     private String confirmed(ReplicationClaim.Confirmed confirmed) {
         String begin = say.name(confirmed.node()) + " acknowledged "
-                + confirmed.write().command().text();
+                + CommandWords.named(confirmed.write().command());
         String hints = confirmed.hints().isEmpty()
                 ? "."
                 : "; " + say.names(confirmed.hints()) + " kept it only as a hint for another node.";

@@ -56,6 +56,7 @@ class ExplanationTest {
                 6000 fault ends partition n1 | n2 n3
                 """);
         assertThat(explain(new Linearizable(), history, trace)).isEqualTo("""
+                        n1 had been the leader in term 1 since 0.204 s.
                         A fault began: partition n1 | n2 n3.
                         n3 became leader in term 2.
                         n3 committed write x=303 as entry 4@2 (log index 4, term 2).
@@ -168,7 +169,7 @@ class ExplanationTest {
                 """);
         assertThat(explain(new MonotonicReads(), history, trace)).isEqualTo("""
                         n1 became leader in term 1.
-                        n1 committed add likes=1 as entry 9@1 (log index 9, term 1).
+                        n1 committed the addition of 1 to likes as entry 9@1 (log index 9, term 1).
                         c1 read likes = 5 from n1.
                         c1 asked for likes.
                         n2 had applied the log only up to entry 7@1.

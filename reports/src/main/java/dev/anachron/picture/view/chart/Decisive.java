@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -112,7 +113,7 @@ public record Decisive(long atNanos, String words) {
             }
             return operation.ok() && operation.text().length() <= LONGEST
                     ? operation.text()
-                    : operation.client() + " " + operation.command().text();
+                    : operation.client() + " " + CommandWords.of(operation.command());
         }
         Noted noted = evidence.noted();
         if (noted == null) {

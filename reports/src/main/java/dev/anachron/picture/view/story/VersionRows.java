@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.story;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -181,7 +182,7 @@ final class VersionRows {
                     node -> new Cell(
                             node,
                             FOLLOWED,
-                            Line.of(command.text()),
+                            Line.of(CommandWords.brief(command)),
                             Line.of(executed.again() ? "second time" : "first time")));
         } else if (claim instanceof ReplicationClaim.Retried retried) {
             return message(claim, new Arrow(operation.client(), retried.node()));
@@ -212,7 +213,8 @@ final class VersionRows {
                 claim,
                 Role.MARK,
                 List.of(operation.client()),
-                node -> new Cell(node, OLD, Line.of(command.text()), Line.of("timed out")));
+                node -> new Cell(
+                        node, OLD, Line.of(CommandWords.brief(command)), Line.of("timed out")));
     }
 
     private VersionRow confirmed(ReplicationClaim.Confirmed confirmed, Fact.Written write) {
@@ -224,7 +226,8 @@ final class VersionRows {
                         Line.of(confirmed.hints().contains(node) ? "only a hint" : "confirmed")));
         return new VersionRow(
                 confirmed.atNanos(),
-                write.client() + "'s " + write.command().text() + " was acknowledged by "
+                write.client() + "'s " + CommandWords.owned(write.command())
+                        + " was acknowledged by "
                         + (confirmed.replicas().size() == 1
                                 ? "one replica."
                                 : "a write quorum of " + confirmed.replicas().size() + "."),
@@ -287,7 +290,7 @@ final class VersionRows {
                 node -> new Cell(
                         node,
                         colour(operation.version()),
-                        Line.of(operation.command().text()),
+                        Line.of(CommandWords.brief(operation.command())),
                         returned));
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.Step;
@@ -231,7 +232,7 @@ final class StateBars {
             }
             double from = axis.x(panel, call.invokedNanos());
             double to = axis.x(panel, call.returnedNanos());
-            box(party, Styles.HAS, from, to, call.command().text());
+            box(party, Styles.HAS, from, to, CommandWords.brief(call.command()));
             boolean wrong = call.id() == keyEvents.subject().wrong()
                     && keyEvents.subject().kind() == PictureSubject.Kind.MIXED;
             boolean waits = !one.has(call.returnedNanos());
