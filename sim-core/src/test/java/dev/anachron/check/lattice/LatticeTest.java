@@ -71,8 +71,8 @@ class LatticeTest {
         causal-convergence  | c1 write x=1 [0,9]; c2 write x=2 [0,9]; c1 read x → 2 [10,19]; c2 read x → 1 [10,19]                             | c1 read x → 2 after it had written x=1, so that c1's write x=1 came before c2's write x=2; c2 read x → 1 after it had written x=2, so that c2's write x=2 came before c1's write x=1: no order allows all of this. | 0 1 2 3
         writes-follow-reads | c2 read y → 2 [10,19]; c2 write x=1 [20,29]; c1 read x → 1 [30,39]; c1 write y=2 [40,49]                          | c1 write y=2 after it had read x → 1, which c2 wrote after it had read y → 2, which c1 wrote: this is a cycle. | 0 1 2 3
         causal              | c1 write x=1 [0,9]; c2 read x → 7 [10,19]                                                                        | c2 read x → 7, but 7 was never written to x. | 1
-        pram                | c1 add x=1 → 1 [0,9] v1@1; c1 add x=1 → 3 [10,19] v3@1; c1 add x=1 → 4 [20,29] v4@1                              | c1 add x=1 → 3, but the additions that it can include make only 2. | 0 1
-        pram                | c1 add x=1 → 2 [0,9] v2@1; c1 add x=1 [10,-]                                                                     | c1 add x=1 → 2, but the additions that it can include make only 1. | 0
+        pram                | c1 add x=1 → 1 [0,9] v1@1; c1 add x=1 → 3 [10,19] v3@1; c1 add x=1 → 4 [20,29] v4@1                              | c1 add 1 to x → 3, but the additions that it can include make only 2. | 0 1
+        pram                | c1 add x=1 → 2 [0,9] v2@1; c1 add x=1 [10,-]                                                                     | c1 add 1 to x → 2, but the additions that it can include make only 1. | 0
         read-your-writes    | c1 write x=1 [0,9]; c1 read x → nil [10,19]                                                                      | c1 read x → nil at 0.010 s, after c1 write x=1 at 0.009 s. | 0 1
         """)
     void saysWhy(String model, String history, String reason, String evidence) {

@@ -73,7 +73,7 @@ class LinearizableTest {
         c1 read x → 7 [0,9]                                                    | c1 read x → 7 at 0.000 s, but no client had asked to write 7 by then. | 0
         c1 read x → 7+8 [0,9]                                                  | c1 read x → 7 + 8 at 0.000 s: 2 values, where one copy would have one. | 0
         c1 write x=7 [0,9] fail; c1 read x → 7 [10,19]                         | c1 read x → 7 at 0.010 s, but the write of 7 had failed. | 1
-        c1 add x=1 → 1 [0,9]; c1 add x=1 → 2 [10,19]; c2 read x → 1 [20,29]    | c2 read x → 1 at 0.020 s, but c1's add x=1 had already returned 2 at 0.019 s, and the counter only grows. | 1 2
+        c1 add x=1 → 1 [0,9]; c1 add x=1 → 2 [10,19]; c2 read x → 1 [20,29]    | c2 read x → 1 at 0.020 s, but c1's addition of 1 to x had already returned 2 at 0.019 s, and the counter only grows. | 1 2
         c1 cas x=1/2 → true [0,9]                                              | c1 cas x=[1 2] → true at 0.000 s, but no operation had written 1 by then. | 0
         c1 cas x=1/2 → true [0,9] info; c2 read x → 2 [10,19]                  | c2 read x → 2 at 0.010 s, but c1's cas x=[1 2], which could have written 2, cannot have succeeded by then. | 1
         c1 write x=1 [0,9]; c1 write x=3 [10,19]; c2 cas x=1/2 → true [10,19] info; c3 read x → 3 [20,29]; c3 read x → 2 [30,39] | c3 read x → 2 at 0.030 s, but c3's read x → 3 had already returned at 0.029 s, and c2's cas x=[1 2], which could have written 2, cannot have succeeded since. | 3 4
@@ -85,7 +85,7 @@ class LinearizableTest {
         c1 insert x=1 [0,9]; c1 remove x=1 [10,19]; c2 read x → {1} [20,29]    | c2 read x with 1 at 0.020 s, but c1's remove x=1 had already returned at 0.019 s, and no operation had put it in since. | 1 2
         c1 insert x=1 [0,9]; c2 read x → {1} [0,9]; c2 read x → {} [10,19]     | c2 read x without 1 at 0.010 s, but c1's insert x=1 had already returned at 0.009 s, and no operation had taken it out since. | 0 2
         c1 read x → {1,2} [0,9]; c1 insert x=1 [0,9]; c1 insert x=2 [10,19]    | c1 read x with 2 at 0.000 s, but no operation had put it in by then. | 0
-        c1 add x=1 → 1 [0,9]; c2 add x=1 → 1 [0,9]                             | c2 add x=1 → 1 at 0.000 s, but c1's add x=1 returned 1 at 0.009 s, too, although one of the two came first. | 0 1
+        c1 add x=1 → 1 [0,9]; c2 add x=1 → 1 [0,9]                             | c2 add 1 to x → 1 at 0.000 s, but c1's addition of 1 to x returned 1 at 0.009 s, too, although one of the two came first. | 0 1
         c1 add x=1 [0,9] ; c2 add x=2 [0,9]; c1 read x → 2 [10,19]             | c1 read x → 2 at 0.010 s, but what had been added by then makes 3. | 2
         """)
     void saysWhyWithTheFewestOperations(String history, String reason, String operations) {
