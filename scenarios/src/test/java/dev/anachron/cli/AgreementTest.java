@@ -48,8 +48,8 @@ class AgreementTest {
         Path data = folder.resolve("two-primaries/report.json");
         String right = Files.readString(data);
         String wrong = right.replaceFirst(
-                "\"value\":\"64\",(\"what\":\"lost additions\"),\"but\":\"\",\"style\":\"bad\"",
-                "\"value\":\"0\",$1,\"but\":\"\",\"style\":\"good\"");
+                "\"value\":\"\",\"what\":\"the last read was too low by 64\",\"but\":\"\",\"style\":\"bad\"",
+                "\"value\":\"0\",\"what\":\"lost additions\",\"but\":\"\",\"style\":\"good\"");
         assertThat(wrong).isNotEqualTo(right);
         Files.writeString(data, wrong);
         assertThat(problems(List.of("two-primaries"), folder))

@@ -59,11 +59,11 @@ class ShortOutputTest {
     }
 
     @Test
-    void theFirstRunsAreShort() throws IOException {
+    void theReadmesFailureAloneHasAShortOutput() throws IOException {
         int pathsOfTheReport = 3;
         String example = Files.readString(Path.of("../README.md"))
                 .split("```yaml\n", -1)[1]
-                .split("```", -1)[0];
+                .split("variants:", -1)[0];
         assertThat(run(Files.writeString(folder.resolve("dethroned-leader.yaml"), example)
                                 .toString())
                         .out()
