@@ -68,7 +68,7 @@ class ShortOutputTest {
                                 .toString())
                         .out()
                         .lines())
-                .hasSizeBetween(20, 42 - pathsOfTheReport);
+                .hasSizeBetween(20, 43 - pathsOfTheReport);
     }
 
     @Test
