@@ -55,7 +55,7 @@ public record VariantSummary(
                 groups);
     }
 
-    /** The finding whose cause the answer names. The answer stands above the picture, so it explains what that shows. */
+    /** The finding whose cause the answer names. The answer is above the picture, so it explains what that shows. */
     public @Nullable Finding explained() {
         Pictured usual = picture instanceof Pictured.OfMessages one ? one.otherwise() : picture;
         return usual instanceof Pictured.OfFinding pictured ? pictured.finding() : finding;
