@@ -41,12 +41,16 @@ final class SurvivingWrites {
             return Stream.empty();
         }
         boolean open = runs.stream().allMatch(one -> one.expectations().isEmpty());
+        // The author of a power cut in any variant knows that fault already.
+        boolean cutsPower = runs.stream()
+                .flatMap(one -> one.run().faults().stream())
+                .anyMatch(fault -> fault.type() == FaultType.POWER_CUT);
         return runs.stream()
                 .filter(one ->
                         !one.dossier().clientsOnly() && one.variant().drawn().isNothing())
                 .filter(one -> open ? mayAskForLosses(one) : missesLosses(one))
                 .flatMap(one -> new SurvivingWrites(one)
-                        .clues()
+                        .clues(cutsPower)
                         .map(text -> new Warning(text, false).in(one)));
     }
 
@@ -61,10 +65,10 @@ final class SurvivingWrites {
                         && OF_LOSSES.matcher(one.expectation().subject()).matches());
     }
 
-    private Stream<String> clues() {
+    private Stream<String> clues(boolean cutsPower) {
         return Stream.concat(
                 crashes(List.of(FaultType.CRASH))
-                        .filter(this::keptUnsyncedWrites)
+                        .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
                         .limit(1)
                         .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
                                 + " kept the writes that were not synced, because it stops only the process."
@@ -94,29 +98,47 @@ final class SurvivingWrites {
                         && one.returnedNanos() <= crash.atNanos);
     }
 
-    /** Whether the node saved data after its last flush, while writes were acknowledged, and restarted with it. */
+    /** Whether the last acknowledged write was not synced, and only nodes that were down can have had it. */
     private boolean keptUnsyncedWrites(Crash crash) {
         long everyNanos = judged.variant().setup().cluster().work().flushEveryNanos();
-        if (everyNanos == 0
-                || judged.run().faults().stream()
-                        .anyMatch(one -> one.type() == FaultType.POWER_CUT
-                                && one.parties().contains(crash.node))) {
+        long backNanos = restartAfter(crash);
+        if (everyNanos == 0 || backNanos == SimTime.NEVER) {
             return false;
         }
         long flushNanos = (crash.atNanos - 1) / everyNanos * everyNanos;
-        return acknowledgedBefore(crash).anyMatch(write -> write.invokedNanos() > flushNanos)
-                && judged.run()
-                        .trace()
-                        .of(TraceEvent.ProcessChanged.class)
-                        .anyMatch(one -> one.node().equals(crash.node)
-                                && one.change() == TraceEvent.ProcessChanged.Change.RESTARTED
-                                && one.atNanos() >= crash.atNanos)
-                && judged.run()
-                        .trace()
-                        .of(TraceEvent.Saved.class)
-                        .anyMatch(one -> one.node().equals(crash.node)
-                                && one.atNanos() > flushNanos
-                                && one.atNanos() <= crash.atNanos);
+        long writtenNanos = acknowledgedBefore(crash)
+                .mapToLong(Operation::invokedNanos)
+                .max()
+                .orElse(flushNanos);
+        if (writtenNanos <= flushNanos) {
+            return false;
+        }
+        List<NodeId> down = crashes(List.of(FaultType.CRASH))
+                .filter(one -> one.atNanos <= crash.atNanos && restartAfter(one) > crash.atNanos)
+                .map(Crash::node)
+                .toList();
+        // Whatever a node saved since the write may be a copy, also from a message that arrived
+        // after the crash.
+        List<NodeId> holders = judged.run()
+                .trace()
+                .of(TraceEvent.Saved.class)
+                .filter(one -> one.atNanos() >= writtenNanos && one.atNanos() < backNanos)
+                .map(TraceEvent.Saved::node)
+                .distinct()
+                .toList();
+        return holders.contains(crash.node) && down.containsAll(holders);
+    }
+
+    private long restartAfter(Crash crash) {
+        return judged.run()
+                .trace()
+                .of(TraceEvent.ProcessChanged.class)
+                .filter(one -> one.node().equals(crash.node)
+                        && one.change() == TraceEvent.ProcessChanged.Change.RESTARTED
+                        && one.atNanos() >= crash.atNanos)
+                .map(TraceEvent.ProcessChanged::atNanos)
+                .findFirst()
+                .orElse(SimTime.NEVER);
     }
 
     /** Whether the node's last acknowledged write could reach the others only after the crash, and slow messages then did. */

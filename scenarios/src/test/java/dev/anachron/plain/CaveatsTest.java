@@ -51,6 +51,8 @@ class CaveatsTest {
             run in-no-region --no-report                                               | n4, n5 and c are in no region, and so 1 ms from every region
             run every-has-no-gap --no-report                                           | 'every' leaves no gap
             run crash-keeps-unsynced --no-report                                       | The fault 'power-cut' loses them
+            run crash-of-the-leader --no-report --set faults.1.crash=all               | The fault 'power-cut' loses them
+            run crash-of-the-leader --no-report --set cluster.nodes=1                  | The fault 'power-cut' loses them
             run crash-delivers-delayed --no-report                                     | Messages outlive their sender: those of n1 still arrived after it crashed at 2.000 s. To lose them, use 'loss' or a partition
             run crash-delivers-delayed --no-report --set faults.1.delay.by=100ms..400ms | Messages outlive their sender
             run causal-not-named --no-report                                           | linearizability, causal consistency
@@ -66,6 +68,10 @@ class CaveatsTest {
     @CsvSource(delimiter = '|', textBlock = """
             crash-keeps-unsynced   | --set cluster.disk.sync=always          | power-cut
             crash-keeps-unsynced   | --set about=availability                | power-cut
+            crash-of-a-follower | --seed 1 | were not synced
+            crash-with-copies-under-way | --seed 1 | were not synced
+            crash-of-the-leader | --seed 1 | were not synced
+            crash-beside-power-cut | --seed 1 | were not synced
             crash-delivers-delayed | --set faults.1.at=1s                    | outlive
             crash-delivers-delayed | --set faults.1.delay.to=n2              | outlive
             crash-delivers-delayed | --set cluster.settings.replication=sync | outlive

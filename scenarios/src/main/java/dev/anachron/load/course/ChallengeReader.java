@@ -92,7 +92,7 @@ public final class ChallengeReader {
                 fields.require("task", "Let a client read an old value.", String::strip, ""),
                 fields.read("hint", String::strip, ""),
                 SyllabusReader.changes(fields, "set"),
-                fields.read("from", Quantities::duration, 0L),
+                fields.read("from", Quantities::moment, 0L),
                 Fields.scalars(
                         fields.need("actions", "[cut, read, write]"),
                         Names.oneOf(List.of(ActionKind.values()), ActionKind::word),

@@ -149,8 +149,8 @@ public record LessonScript(
         int variant = names.indexOf(fields.read(
                 "variant", Names.oneOf(names, name -> name), names.get(before.variant)));
         long from = fields.read(
-                "from", Quantities::duration, variant == before.variant ? before.toNanos : 0);
-        long to = fields.read("to", Quantities::duration, from);
+                "from", Quantities::moment, variant == before.variant ? before.toNanos : 0);
+        long to = fields.read("to", Quantities::moment, from);
         long end = scenario.variants().get(variant).setup().durationNanos();
         if (to < from || to > end) {
             problems.add(
@@ -182,7 +182,7 @@ public record LessonScript(
                 ask.isEmpty()
                         ? ""
                         : fields.require("answer", "Yes", Names.oneOf(choices, name -> name), ""),
-                Fields.scalars(fields.find("points"), Quantities::duration, problems),
+                Fields.scalars(fields.find("points"), Quantities::moment, problems),
                 Fields.scalars(fields.find("ladder"), String::strip, problems),
                 fields.optional("chart", Names.oneOf(List.of("where-the-time-went"), name -> name))
                         != null,

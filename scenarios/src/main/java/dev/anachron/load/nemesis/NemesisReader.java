@@ -111,7 +111,7 @@ public final class NemesisReader {
     }
 
     private Nemesis read(long durationNanos, Shards shards) {
-        long from = fields.require("from", "1s", Quantities::duration, 0L);
+        long from = fields.require("from", "1s", Quantities::moment, 0L);
         long havoc = fields.require("havoc", "10s", Quantities::positiveDuration, 1L);
         Tree every = fields.find("every");
         Nemesis.Swarm swarm = swarm();

@@ -23,7 +23,8 @@ public final class FieldTerms {
 
     private static final String A_NODE =
             "nodes?|via|connect(-to)?|replica|servers?|host|target|coordinator";
-    private static final String A_TIME = "[0-9].*";
+    private static final String A_TIME = "[+]?[0-9].*";
+    private static final String A_DURATION = "[+]?[0-9.]+ ?\\p{L}+";
     private static final String COPIES = "n|rf|replicas|replication-factor|replica-count|copies";
     private static final String GUARANTEES = "read-your-writes|monotonic-reads|causal";
     private static final String OWN_WRITES = "ryw|read-my-writes|read-after-write";
@@ -38,7 +39,7 @@ public final class FieldTerms {
     private static final String TOP_SCRIPT =
             "steps belong in 'script' at the top level, for example script: [{ at: 1s, client: alice, read: x }]";
     private static final String WEAK_READS =
-            "a client chooses this: consistency: eventual, and sees: [n2] for the node that it asks";
+            "a client chooses this: consistency: eventual, and sees: [n2, n1] (the nearest first, and the leader too), or asks: n2 in a step";
 
     /** For keys that do not exist. The first row that fits counts. */
     private static final List<Term> KEYS = List.of(
@@ -49,7 +50,10 @@ public final class FieldTerms {
             setting("r|read-consistency|quorum-reads?", "read-quorum").of(QUORUMS),
             setting("w|write-consistency|write-concern|quorum-writes?", "write-quorum")
                     .of(QUORUMS),
-            setting("w|write-quorum|write-concern|min-insync-replicas", "acks")
+            advice(
+                            SETTINGS,
+                            "w|write-quorum|write-concern|min-insync-replicas",
+                            "'acks' under 'cluster.settings' counts only backups, so write one less, with replication: semi-sync")
                     .of("primary-backup"),
             advice(
                             SETTINGS,
@@ -72,7 +76,22 @@ public final class FieldTerms {
                             "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
                             "write versions: last-write-wins, vector-clock or dotted under 'cluster.settings'; order: clock takes timestamps from the clock")
                     .of("quorum"),
+            advice(
+                            SETTINGS,
+                            "timestamps?",
+                            "'order' under 'cluster.settings' chooses them: clock, read-first or own-count")
+                    .of("quorum"),
             setting("conflict-resolution|lww", "conflicts").of("multi-primary"),
+            advice(
+                            SETTINGS,
+                            "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
+                            "this protocol has no such choice; 'versions' of the protocol quorum and 'conflicts' of multi-primary offer it")
+                    .of("gossip"),
+            advice(
+                            SETTINGS,
+                            "sync",
+                            "it belongs under 'cluster.disk', as the interval between flushes")
+                    .when(A_DURATION),
             advice(
                             SETTINGS,
                             "(initial-)?leader|primary",
@@ -89,10 +108,9 @@ public final class FieldTerms {
                             "write replication: sync, semi-sync or async under 'cluster.settings'")
                     .of("primary-backup"),
             advice(
-                    SETTINGS,
+                    SETTINGS + "|cluster.disk",
                     "fsync|sync|flush|durable|durability",
-                    "'cluster.disk.sync' is the time that a sync takes, for example disk: { sync: 10ms } under 'cluster'; only a 'power-cut' loses unsynced writes"),
-            key("cluster.disk", "fsync|flush", "cluster.disk.sync"),
+                    "with disk: { sync: 1s } under 'cluster', a node flushes once a second and acknowledges before that, so the fault 'power-cut' loses writes; 'disk.write' is the time of a write"),
             advice(
                             SETTINGS,
                             "(replication-|replica-)?(lag|delay)",
@@ -185,8 +203,9 @@ public final class FieldTerms {
             fault("split|netsplit|split-brain|network-partition", "partition"),
             fault("power-loss|power-failure|power-off", "power-cut"),
             fault("duration", "for"),
-            fault("time|start", "at"),
-            fault("from", "at").when(A_TIME),
+            fault("time", "at"),
+            fault("from|start", "at").when(A_TIME),
+            fault("start", "restart"),
             advice(FAULT, "to|end", "'for' is how long a fault lasts, for example for: 2s")
                     .when(A_TIME),
             advice(FAULT, "heal|recover|end", "a fault ends by its own 'for', for example for: 2s"),
@@ -275,11 +294,6 @@ public final class FieldTerms {
             advice(LEVEL, "consistency|reads", NO_GUARANTEES)
                     .when(SESSIONS + "|" + GUARANTEES)
                     .of(WITHOUT_GUARANTEES),
-            advice(
-                            STEP,
-                            "client",
-                            "each client needs an entry under 'clients', for example clients: [{ name: VALUE }]")
-                    .when("[a-z][\\w-]*"),
             advice(
                             FAULT,
                             "gc",

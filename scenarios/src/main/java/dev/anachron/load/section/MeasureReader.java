@@ -38,8 +38,8 @@ public final class MeasureReader {
     public static Measuring read(Fields top, Parties parties, long durationNanos, boolean builtIn) {
         Fields fields = top.section(KEY, Key.names(DECLARED));
         Interval window = new Interval(
-                fields.read("from", Quantities::duration, 0L),
-                fields.read("until", Quantities::positiveDuration, SimTime.NEVER));
+                fields.read("from", Quantities::moment, 0L),
+                fields.read("until", Quantities::laterMoment, SimTime.NEVER));
         if (window.nanos() <= 0) {
             top.problems()
                     .add(

@@ -43,7 +43,7 @@ public record Moments(long durationNanos, long healNanos) {
 
     long withinRun(Fields fields) {
         Tree tree = fields.need("at", "2s");
-        long at = tree == null ? 0 : fields.read("at", Quantities::duration, 0L);
+        long at = tree == null ? 0 : fields.read("at", Quantities::moment, 0L);
         if (tree != null && at >= durationNanos) {
             fields.problems()
                     .add(

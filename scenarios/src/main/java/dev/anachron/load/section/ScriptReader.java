@@ -280,7 +280,23 @@ public final class ScriptReader {
         }
         boolean unknown = !name.isEmpty() && !parties.clients().contains(name);
         if (tree != null && unknown && parties.certain()) {
-            problems.unknown(tree.place(), "client", name, parties.clients());
+            if (parties.nodes().contains(name)) {
+                problems.add(
+                        tree.place(),
+                        Text.quoted(name)
+                                + " is a node, not a client; a step chooses its node with " + ASKS
+                                + ": " + name);
+            } else {
+                String entry =
+                        "; each client needs an entry under 'clients', for example clients: [{ name: "
+                                + name + " }]";
+                problems.unknown(
+                        tree.place(),
+                        "client",
+                        name,
+                        parties.clients(),
+                        name.matches("[A-Za-z][\\w-]*") ? entry : "");
+            }
         }
         return name;
     }

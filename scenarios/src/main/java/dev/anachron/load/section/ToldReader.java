@@ -329,12 +329,12 @@ public final class ToldReader {
                 variant == null ? "" : variant(variant.place(), name),
                 fields.find("at") == null
                         ? Question.DECISIVE
-                        : fields.read("at", Quantities::duration, 0L),
+                        : fields.read("at", Quantities::moment, 0L),
                 ask,
                 choices(fields, right),
                 right,
                 reason,
-                fields.read("decided-at", Quantities::duration, Question.DECISIVE));
+                fields.read("decided-at", Quantities::moment, Question.DECISIVE));
         if (question.decidedNanos() >= 0 && question.decidedNanos() <= question.atNanos()) {
             problems.add(
                     fields.placeOf("decided-at"),

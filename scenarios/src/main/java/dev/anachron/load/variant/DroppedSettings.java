@@ -1,6 +1,7 @@
 package dev.anachron.load.variant;
 
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
@@ -20,7 +21,7 @@ public final class DroppedSettings {
             List.of("cluster", "network", "clients", "measure", "final-reads");
 
     /** The key of such a map chooses a kind, so another key is another choice and no loss. */
-    private static final List<String> CHOICES = List.of("workload", "routing", "latency", "remote");
+    private static final List<String> CHOICES = List.of("workload", "routing");
 
     private DroppedSettings() {}
 
@@ -40,7 +41,9 @@ public final class DroppedSettings {
         for (Entry entry : map.entries()) {
             List<String> below =
                     Stream.concat(path.stream(), Stream.of(entry.key())).toList();
-            if (!entry.value().isNothing() || isChoice(path) || at(root, below) == null) {
+            if (!entry.value().isNothing()
+                    || isChoice(path, at(root, path))
+                    || at(root, below) == null) {
                 kept.add(new Entry(
                         entry.place(), entry.key(), withoutNulls(root, below, entry.value())));
             }
@@ -78,8 +81,9 @@ public final class DroppedSettings {
     /** Names the first value in a map that differs from the scenario. */
     private static String example(Mapping root, String path, Tree value) {
         List<String> keys = Changes.split(path);
-        if (!(value instanceof Mapping map) || isChoice(keys)) {
-            Tree old = at(root, keys);
+        Tree old = at(root, keys);
+        if (!(value instanceof Mapping map)
+                || (isChoice(keys, map) && !Tree.keysOf(map).equals(Tree.keysOf(old)))) {
             return old != null && TreeWriter.flow(old).equals(TreeWriter.flow(value))
                     ? ""
                     : ", such as " + path;
@@ -102,15 +106,18 @@ public final class DroppedSettings {
             if (now.find(old.key()) != null) {
                 collect(root, variant, below, prefix + old.key() + ".", lost);
             } else if (!old.value().isNothing()
-                    && !isChoice(path)
+                    && !isChoice(path, at(root, path))
                     && !ofAnotherProtocol(root, variant, below)) {
                 lost.add(Text.quoted(prefix + old.key() + ": " + TreeWriter.flow(old.value())));
             }
         }
     }
 
-    private static boolean isChoice(List<String> path) {
-        return CHOICES.contains(path.get(path.size() - 1));
+    /** A latency may stand under any key, so only its form tells that it is one. */
+    private static boolean isChoice(List<String> path, @Nullable Tree value) {
+        List<String> keys = Tree.keysOf(value);
+        return CHOICES.contains(path.get(path.size() - 1))
+                || (keys.size() == 1 && LatencyReader.FORMS.contains(keys.get(0)));
     }
 
     /** The settings of one protocol mean nothing to another. */
