@@ -36,9 +36,9 @@ class LectureTest {
             assertThat(opened.in(1, ".tale .why > li.on").textContent()).contains("stale read");
             opened.page()
                     .evaluate(
-                            "Anachron.stage.play(false); Anachron.stage.go(Anachron.stage.film.story[2].atNanos - 1000)");
+                            "Anachron.stage.play(false); Anachron.stage.go(Anachron.stage.film.story[3].atNanos - 1000)");
             opened.settle();
-            assertThat(opened.page().evaluate(SHOWN)).isEqualTo(1);
+            assertThat(opened.page().evaluate(SHOWN)).isEqualTo(2);
             assertThat(opened.in(1, ".tale .why > li.on time").isVisible()).isTrue();
             for (String part : List.of(".tale .why > li.on", "[data-view=cluster]")) {
                 BoundingBox box = opened.in(1, part).boundingBox();

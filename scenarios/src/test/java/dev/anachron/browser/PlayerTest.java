@@ -92,9 +92,12 @@ class PlayerTest {
     }
 
     @Test
-    void theStoryBeginsWithTheFaultAndGoesOnStepByStep(Screen screen) {
+    void theStoryBeginsWithLeaderAndFaultAndGoesOnStepByStep(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             Locator step = opened.in(1, ".why [aria-current]");
+            assertThat(step.textContent()).contains("n2 had been the leader");
+            opened.in(1, ".turns .next").click();
+            opened.settle();
             assertThat(step.textContent()).contains("A network partition of n2 and c1");
             double before = opened.seconds();
             opened.in(1, ".turns .next").click();

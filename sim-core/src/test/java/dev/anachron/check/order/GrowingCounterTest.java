@@ -115,7 +115,7 @@ class GrowingCounterTest {
         read(equal, 1, 1);
         assertThat(reason(equal))
                 .isEqualTo(
-                        "c1 read x → 1, after c1 read x → 1 and c1 add x=1: the counter only grows. [1, 2, 3]");
+                        "c1 read x → 1, after c1 read x → 1 and c1 add 1 to x: the counter only grows. [1, 2, 3]");
     }
 
     private static String reason(List<Operation> operations) {
