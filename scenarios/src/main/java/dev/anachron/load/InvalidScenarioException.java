@@ -10,20 +10,42 @@ public final class InvalidScenarioException extends Exception {
     // Exceptions are never serialised here, so the problems need not be either.
     private final transient List<Problem> problems;
 
-    private final transient ProblemTopics topics;
+    private final transient Topics topics;
+
+    /**
+     * The subjects of a scenario's problems, by which examples are chosen.
+     *
+     * @param protocol the name of its protocol or system; empty if it has none that exists
+     * @param topics one for each problem that has a place in the file
+     */
+    public record Topics(String protocol, List<Topic> topics) {}
+
+    /**
+     * The text at one problem.
+     *
+     * @param path the keys that lead to it from the top level
+     * @param value its value, if that is a single one
+     * @param nearby the keys beside and below it
+     */
+    public record Topic(List<String> path, String value, List<String> nearby) {}
 
     public InvalidScenarioException(List<Problem> problems) {
-        this(problems, ProblemTopics.NONE);
+        this(problems, new Topics("", List.of()));
     }
 
-    InvalidScenarioException(List<Problem> problems, ProblemTopics topics) {
+    InvalidScenarioException(List<Problem> problems, Topics topics) {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
         this.topics = topics;
     }
 
+    /** The keys that lead from the top level of the file to each problem, as far as they are known. */
+    public List<List<String>> paths() {
+        return topics.topics().stream().map(Topic::path).toList();
+    }
+
     /** The subjects of the problems, as far as they are known. */
-    public ProblemTopics topics() {
+    public Topics topics() {
         return topics;
     }
 

@@ -1,5 +1,7 @@
 package dev.anachron.load;
 
+import dev.anachron.load.InvalidScenarioException.Topic;
+import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
@@ -11,31 +13,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The subjects of a scenario's problems, by which examples are chosen.
- *
- * @param protocol the name of its protocol or system; empty if it has none that exists
- * @param topics one for each problem that has a place in the file
- */
-public record ProblemTopics(String protocol, List<Topic> topics) {
-    static final ProblemTopics NONE = new ProblemTopics("", List.of());
+/** Finds what the problems of a scenario are about. */
+final class ProblemTopics {
+    private ProblemTopics() {}
 
-    /**
-     * The text at one problem.
-     *
-     * @param path the keys that lead to it from the top level
-     * @param value its value, if that is a single one
-     * @param nearby the keys beside and below it
-     */
-    public record Topic(List<String> path, String value, List<String> nearby) {}
-
-    static ProblemTopics of(Tree.Mapping root, Catalogues catalogues, List<Problem> problems) {
+    static Topics of(Tree.Mapping root, Catalogues catalogues, List<Problem> problems) {
         List<String> known = Stream.concat(
                         catalogues.protocols().stream().map(Protocol::name),
                         SystemProfile.NAMES.stream())
                 .toList();
         Tree.Mapping cluster = Tree.mappingOf(root.value("cluster"), root.place());
-        return new ProblemTopics(
+        return new Topics(
                 Stream.of(SystemInPlace.KEY, "protocol")
                         .map(key -> Tree.textOf(cluster.value(key)))
                         .filter(known::contains)

@@ -142,6 +142,21 @@ class SweepAnswerTest {
     }
 
     @Test
+    void aRangeThatIsPartOfADistributionStaysOneValue() throws IOException {
+        assertThat(SweepRun.of(
+                                folder,
+                                ONE_SERVER + "about: latency.read.p50\n",
+                                "--seeds",
+                                "1",
+                                "--set",
+                                "network.latency={ uniform: 1ms..2ms }",
+                                "--set",
+                                "network.latency.uniform=1ms..5ms")
+                        .column("latency.read.p50 (ms)"))
+                .hasSize(1);
+    }
+
+    @Test
     void untilEndsWhenTheNumberIsPrecise() throws IOException {
         JsonNode summary = SweepRun.of(
                         folder,

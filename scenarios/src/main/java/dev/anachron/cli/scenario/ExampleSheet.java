@@ -1,7 +1,7 @@
 package dev.anachron.cli.scenario;
 
-import dev.anachron.load.ProblemTopics;
-import dev.anachron.load.ProblemTopics.Topic;
+import dev.anachron.load.InvalidScenarioException.Topic;
+import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.text.Resources;
 
 import java.io.PrintWriter;
@@ -28,7 +28,7 @@ public final class ExampleSheet {
     }
 
     /** Prints the samples for these files. Call it before printing their problems, so that those stay on the screen. */
-    public static void printSamples(List<ProblemTopics> files, PrintWriter err) {
+    public static void printSamples(List<Topics> files, PrintWriter err) {
         if (files.stream().allMatch(file -> file.topics().isEmpty())) {
             return;
         }

@@ -5,8 +5,8 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.load.Overrides;
-import dev.anachron.load.ProblemTopics;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.experiment.SweepSection;
@@ -31,7 +31,7 @@ public final class ValidateCommand extends Subcommand {
         PrintWriter out = spec.commandLine().getOut();
         boolean valid = true;
         List<String> results = new ArrayList<>();
-        List<ProblemTopics> topics = new ArrayList<>();
+        List<Topics> topics = new ArrayList<>();
         for (String file : files) {
             valid &= validate(file, results, topics);
         }
@@ -40,7 +40,7 @@ public final class ValidateCommand extends Subcommand {
         return valid ? Exit.OK : Exit.USAGE;
     }
 
-    private boolean validate(String file, List<String> results, List<ProblemTopics> topics) {
+    private boolean validate(String file, List<String> results, List<Topics> topics) {
         try {
             Source source = new Library().find(file);
             List<String> notices = ScenarioLoader.load(source, Overrides.NONE).notices();

@@ -115,10 +115,10 @@ public final class Experiment {
         return settings;
     }
 
-    /** {@code A..B} is a range of values, unless the setting takes it as one value. */
+    /** {@code A..B} is a range of values, unless the setting takes it as one value and is no latency. */
     private List<String> values(String set, Source source) throws InvalidScenarioException {
         SourcePosition place = SourcePosition.option("--set " + set);
-        if (!set.matches("[^=]+=\\d[^,]*\\.\\.\\d[^,]*") || !isRefused(place, source)) {
+        if (!set.matches("[^=]+=\\d[^,]*\\.\\.\\d[^,]*") || isOneValue(set, source)) {
             return Grid.values(set);
         }
         try {
@@ -131,19 +131,28 @@ public final class Experiment {
         }
     }
 
-    private boolean isRefused(SourcePosition option, Source source) {
+    private boolean isOneValue(String set, Source source) {
+        String asLatency = set.replaceFirst("=(.*)", "={ uniform: $1 }");
+        return accepts(set, set, source) && !accepts(set, asLatency, source);
+    }
+
+    /** Whether the scenario takes this change in place of one of the options. */
+    private boolean accepts(String replaced, String change, Source source) {
         try {
             ScenarioLoader.load(
                     source,
                     new Overrides(
                             options.sets().stream()
-                                    .map(set -> Grid.values(set).get(0))
+                                    .map(set -> set.equals(replaced)
+                                            ? change
+                                            : Grid.values(set).get(0))
                                     .toList(),
                             null,
                             options.variants()));
-            return false;
+            return true;
         } catch (InvalidScenarioException e) {
-            return e.problems().stream().anyMatch(one -> one.place().equals(option));
+            SourcePosition option = SourcePosition.option("--set " + change);
+            return e.problems().stream().noneMatch(one -> one.place().equals(option));
         }
     }
 

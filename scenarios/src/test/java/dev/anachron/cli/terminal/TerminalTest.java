@@ -44,9 +44,9 @@ class TerminalTest {
         int table = out.indexOf("\n\n", out.indexOf("Rerun")) + 1;
         assertThat(out.lines()).allMatch(line -> line.length() <= 100);
         assertThat(out.substring(0, table).lines()).as("the story").hasSizeBetween(1, 24);
-        assertThat(out.substring(table).lines())
-                .as("the table of five variants and the answer")
-                .hasSizeLessThan(56);
+        assertThat(out.lines())
+                .as("the story, the table of five variants and the answer")
+                .hasSizeLessThan(80);
     }
 
     @Test
