@@ -144,7 +144,7 @@ class AimedSlidesTest {
                         "slides: [{ state: [1s, 2s, 2.9s] }, { arrows: election 2s }, { arrows: ann 1s, messages: { AppendEntries: a } }]"),
                 "--set",
                 "script=[{ at: 1s, client: ann, write: { x: 1 } }, { at: 1.5s, client: ann, write: { x: 2 } }, { at: 2s, client: ann, write: { x: 3 } }]");
-        assertThat(Files.readString(chart("slide-1.svg"))).contains(">leader<", "… 2@");
+        assertThat(Files.readString(chart("slide-1.svg"))).contains(">leader<", "← 2@");
         assertThat(ran.err())
                 .contains("The last election is 'election 50ms'")
                 .doesNotContain("'messages' names");

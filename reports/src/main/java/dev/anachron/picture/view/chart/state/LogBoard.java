@@ -64,9 +64,9 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
         SortedMap<Long, Entry> shown = log.subMap(first, first + columns);
         shown.forEach((slot, entry) -> {
             String id = entry.label().id();
-            String mark = (slot.equals(shown.firstKey()) && slot > log.firstKey() ? "… " : "")
+            String mark = (slot.equals(shown.firstKey()) && slot > log.firstKey() ? "← " : "")
                     + (id.isEmpty() ? slot + "@" + entry.term() : id)
-                    + (slot.equals(shown.lastKey()) && slot < log.lastKey() ? " …" : "");
+                    + (slot.equals(shown.lastKey()) && slot < log.lastKey() ? " →" : "");
             tiles.add(new Tile(
                     (int) (slot - first),
                     Role.coloured(entry.term()), // as on the page
