@@ -87,7 +87,11 @@ class EveryScenarioTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void itTellsItsStoryAndItsFilesAgree(String scenario, @TempDir Path whole) throws Exception {
-        assertThat(ran(scenario).out().replaceAll("(?m)^(Result|Report|Overview|Slide|Failure and cure|Steps): .*\n", ""))
+        assertThat(ran(scenario)
+                        .out()
+                        .replaceAll(
+                                "(?m)^(Result|Report|Overview|Slide|Failure and cure|Steps): .*\n",
+                                ""))
                 .contains(Transcripts.read("run/" + scenario + ".txt"));
         Path result = here.resolve(scenario);
         if (WholeCatalogue.isInPart(scenario)) {
