@@ -120,7 +120,7 @@ public sealed interface ReplicationClaim extends Claim {
      * A deletion or removal and another change had not seen each other, so a read still returned what that change had left.
      *
      * @param removal the fact with which a node made the deletion or removal
-     * @param survivor the same for the other change
+     * @param survivor the fact with which a node made the other change
      */
     record Survived(long atNanos, Operation read, Noted removal, Noted survivor)
             implements OfVersions {}

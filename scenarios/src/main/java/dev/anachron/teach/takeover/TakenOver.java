@@ -61,7 +61,7 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
         return variant.setup();
     }
 
-    /** The same, except that the interceptions among these faults take a message of any type on their link. Its text does not change. */
+    /** A copy of this run in which the interceptions among these faults take a message of any type on their link. Its YAML text stays as it is. */
     TakenOver interceptingAnyType(List<Integer> planned) {
         List<PlannedFault> faults = new ArrayList<>(setup().faults());
         for (int i = 0; i < faults.size(); i++) {

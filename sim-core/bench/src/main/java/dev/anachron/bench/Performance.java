@@ -111,7 +111,7 @@ public final class Performance {
 
     private static void durations(Path overview) throws IOException {
         String old = Files.readString(overview);
-        String table = Ratios.java() + "; one run each.\n\n" + Durations.markdown();
+        String table = Ratios.java() + "; one run each.\n\n" + GrowthWithDuration.markdown();
         Files.writeString(overview, replaced(old, "durations", table));
     }
 

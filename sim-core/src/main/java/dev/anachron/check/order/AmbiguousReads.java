@@ -113,7 +113,7 @@ public final class AmbiguousReads {
         Map<Integer, Integer> seen = new LinkedHashMap<>();
         long workLeft = VIEWS_WORK;
         for (Serialization goal : Serialization.ofViews(whole)) {
-            Work work = new Work(Math.min(Serializations.work(STEPS), workLeft));
+            WorkBudget work = new WorkBudget(Math.min(Serializations.work(STEPS), workLeft));
             SerializationSearch search = new SerializationSearch(goal, false, work);
             if (search.run(STEPS) != SearchResult.FITS) {
                 return null;

@@ -24,7 +24,7 @@ final class SeenSums {
     /** The work for all reads together, since each step copies a number for each client. */
     private static final long WORK = 500_000_000;
 
-    private final Work work = new Work(WORK);
+    private final WorkBudget work = new WorkBudget(WORK);
     private final Dependencies on;
     /**
      * Whether a client continues to see what it saw before and its own changes. Otherwise only its

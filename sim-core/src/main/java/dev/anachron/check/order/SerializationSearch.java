@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * placed: those that are left can follow at the end.
  *
  * <p>A step is a look at one operation that might come next. What large values, dead ends and long
- * retreats cost beyond that is {@link Work}.
+ * retreats cost beyond that is {@link WorkBudget}.
  */
 final class SerializationSearch {
 
@@ -36,7 +36,7 @@ final class SerializationSearch {
 
     private final Dependencies on;
     private final Serialization goal;
-    private final Work work;
+    private final WorkBudget work;
     private final int[] open;
     /** By change, its place in the order of trying; valid for the changes of the latest choice. */
     private final int[] urgency;
@@ -109,7 +109,7 @@ final class SerializationSearch {
      * @param unknownSwaps whether a conditional change of unknown outcome by another session may
      *     take effect whatever its object holds; otherwise it never takes effect
      */
-    SerializationSearch(Serialization goal, boolean unknownSwaps, Work work) {
+    SerializationSearch(Serialization goal, boolean unknownSwaps, WorkBudget work) {
         this.goal = goal;
         this.on = goal.order().dependencies();
         this.work = work;

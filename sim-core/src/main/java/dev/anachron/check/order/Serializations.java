@@ -25,7 +25,7 @@ final class Serializations {
     private final long steps;
     private long left;
     private long workLeft;
-    private final Work onItems = new Work(UniqueItems.WORK);
+    private final WorkBudget onItems = new WorkBudget(UniqueItems.WORK);
 
     /**
      * All serializations together may take twice the budget of one. Most histories that need more
@@ -37,7 +37,7 @@ final class Serializations {
         this.workLeft = 2 * work(steps);
     }
 
-    /** The {@link Work} of one search with so many steps. */
+    /** The {@link WorkBudget} of one search with so many steps. */
     static long work(long steps) {
         return LEAST_WORK + WORK_PER_STEP * Math.min(steps, Integer.MAX_VALUE);
     }
@@ -96,7 +96,7 @@ final class Serializations {
 
     /** An order in which swaps of unknown outcome take effect at will proves nothing. */
     private Verdict searched(Serialization goal, boolean unknownSwaps) {
-        Work work = new Work(Math.min(work(steps), workLeft));
+        WorkBudget work = new WorkBudget(Math.min(work(steps), workLeft));
         SerializationSearch search = new SerializationSearch(goal, unknownSwaps, work);
         SearchResult outcome = search.run(Math.min(steps, left));
         left -= search.steps();

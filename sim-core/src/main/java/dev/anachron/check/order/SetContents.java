@@ -9,13 +9,13 @@ import java.util.Map;
 /** The contents of a set whose items clients only insert, remove and read. */
 final class SetContents implements Contents {
     private final Serialization goal;
-    private final Work work;
+    private final WorkBudget work;
     private final NumberedSets sets = new NumberedSets();
 
     /** By read, the number of its answer. */
     private final Map<Integer, Integer> answers = new LinkedHashMap<>();
 
-    SetContents(Serialization goal, Work work) {
+    SetContents(Serialization goal, WorkBudget work) {
         this.goal = goal;
         this.work = work;
     }

@@ -40,7 +40,7 @@ final class UniqueItems {
     private final List<Item> items;
     private final int[] reads;
     private final int[] sorted;
-    private final Work work;
+    private final WorkBudget work;
 
     /** By read, the numbers of the items that it shows. */
     private final BitSet[] shown;
@@ -84,7 +84,7 @@ final class UniqueItems {
             int[] reads,
             BitSet[] shown,
             int[] sorted,
-            Work work) {
+            WorkBudget work) {
         this.goal = goal;
         this.on = goal.order().dependencies();
         this.items = items;
@@ -96,7 +96,7 @@ final class UniqueItems {
     }
 
     /** Prepares the search; null if the operations include others than those of such sets. */
-    static @Nullable UniqueItems of(Serialization goal, Work work) {
+    static @Nullable UniqueItems of(Serialization goal, WorkBudget work) {
         Dependencies on = goal.order().dependencies();
         int[] sorted = goal.order().sorted();
         if (sorted == null || on.size() > OPERATIONS) {
@@ -145,7 +145,7 @@ final class UniqueItems {
         if (!known.cycle) {
             return null;
         }
-        Work onProof = new Work(WORK);
+        WorkBudget onProof = new WorkBudget(WORK);
         int[] few =
                 needed(reads.length, onProof, kept -> hasCycle(of(reads, kept), items, onProof));
         int[] proving = of(reads, few);
@@ -195,7 +195,7 @@ final class UniqueItems {
         return change;
     }
 
-    private boolean hasCycle(int[] some, List<Item> few, Work onProof) {
+    private boolean hasCycle(int[] some, List<Item> few, WorkBudget onProof) {
         Known tried = new Known(onProof);
         tried.saturate(some, few);
         return tried.cycle;
@@ -214,7 +214,7 @@ final class UniqueItems {
      * search: the last one without which the numbers before it, and those already found, prove
      * nothing. The result means nothing once the work is exhausted.
      */
-    private static int[] needed(int size, Work work, Predicate<int[]> proves) {
+    private static int[] needed(int size, WorkBudget work, Predicate<int[]> proves) {
         IntList found = new IntList();
         int end = size;
         while (end > 0 && !work.exhausted() && !proves.test(found.toArray())) {
@@ -247,13 +247,13 @@ final class UniqueItems {
 
     /** The order of the operations, as far as it is known. */
     private final class Known {
-        private final Work work;
-        private final Closure order;
+        private final WorkBudget work;
+        private final TransitiveClosure order;
         private boolean cycle;
 
-        Known(Work work) {
+        Known(WorkBudget work) {
             this.work = work;
-            this.order = new Closure(on.size(), work);
+            this.order = new TransitiveClosure(on.size(), work);
             Incidence out = goal.order().byStart();
             for (int i = sorted.length - 1; i >= 0; i--) {
                 int now = sorted[i];

@@ -22,7 +22,7 @@ final class ValueContents implements Contents {
     private final Serialization goal;
     private final Dependencies on;
     private final boolean unknownSwaps;
-    private final Work work;
+    private final WorkBudget work;
     private final BitSet counters = new BitSet();
     private final BitSet applied = new BitSet();
     private final Map<Value, Integer> numbers = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ final class ValueContents implements Contents {
      * @param unknownSwaps whether a conditional change of unknown outcome by another session may
      *     take effect whatever its object holds; otherwise it never takes effect
      */
-    ValueContents(Serialization goal, boolean unknownSwaps, Work work) {
+    ValueContents(Serialization goal, boolean unknownSwaps, WorkBudget work) {
         this.goal = goal;
         this.on = goal.order().dependencies();
         this.unknownSwaps = unknownSwaps;

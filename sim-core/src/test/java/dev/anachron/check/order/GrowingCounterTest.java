@@ -54,7 +54,7 @@ class GrowingCounterTest {
         GrowingCounter counter = GrowingCounter.of(row);
         assertThat(counter).isNotNull();
         SearchResult truth =
-                new SerializationSearch(row, false, new Work(Long.MAX_VALUE)).run(100_000);
+                new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE)).run(100_000);
         String text = row.order().dependencies().history().operations().toString();
         Verdict refuted = counter.refuted();
         if (refuted != null) {
@@ -75,7 +75,7 @@ class GrowingCounterTest {
             List<Operation> operations, Function<Dependencies, List<Serialization>> model) {
         return model.apply(built(operations)).stream()
                 .allMatch(row ->
-                        new SerializationSearch(row, false, new Work(Long.MAX_VALUE)).run(100_000)
+                        new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE)).run(100_000)
                                 == SearchResult.FITS);
     }
 
@@ -138,7 +138,7 @@ class GrowingCounterTest {
             if (SeenSums.found(on, true)) {
                 found++;
                 for (Serialization row : Serialization.ofViews(on)) {
-                    assertThat(new SerializationSearch(row, false, new Work(Long.MAX_VALUE))
+                    assertThat(new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE))
                                     .run(100_000))
                             .as(on.history().operations().toString())
                             .isEqualTo(SearchResult.FITS);

@@ -51,10 +51,10 @@ class UniqueItemsTest {
     }
 
     private static String conclusion(Serialization row, List<Operation> operations, int model) {
-        UniqueItems carts = UniqueItems.of(row, new Work(UniqueItems.WORK));
+        UniqueItems carts = UniqueItems.of(row, new WorkBudget(UniqueItems.WORK));
         assertThat(carts).isNotNull();
         SearchResult truth =
-                new SerializationSearch(row, false, new Work(Long.MAX_VALUE)).run(100_000);
+                new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE)).run(100_000);
         Verdict refuted = carts.refuted();
         if (refuted != null) {
             assertThat(truth).as(operations::toString).isEqualTo(SearchResult.NONE);
@@ -80,7 +80,7 @@ class UniqueItemsTest {
         add(operations, 1, new Command.Insert("x", Value.of(3)), Value.NIL);
         add(operations, 1, new Command.Read("x"), Value.Items.of(List.of(one, Value.of(3))));
         Verdict refuted = Objects.requireNonNull(Objects.requireNonNull(UniqueItems.of(
-                        Serialization.ofAll(built(operations)).get(0), new Work(UniqueItems.WORK)))
+                        Serialization.ofAll(built(operations)).get(0), new WorkBudget(UniqueItems.WORK)))
                 .refuted());
         assertThat(refuted.reason())
                 .isEqualTo("c1 read x → { 1 3 }: no order of the changes gives that.");
@@ -90,7 +90,7 @@ class UniqueItemsTest {
     private static boolean possible(List<Operation> operations, int model) {
         return MODELS.get(model).apply(built(operations)).stream()
                 .allMatch(row ->
-                        new SerializationSearch(row, false, new Work(Long.MAX_VALUE)).run(100_000)
+                        new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE)).run(100_000)
                                 == SearchResult.FITS);
     }
 

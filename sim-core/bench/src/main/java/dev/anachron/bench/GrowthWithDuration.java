@@ -13,14 +13,14 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** How the cost of {@code anachron run} grows with the duration, for the scenarios in {@code durations}. Each run is a whole process. */
-final class Durations {
+final class GrowthWithDuration {
     private static final Path SCENARIOS = Path.of("sim-core", "bench", "durations");
     private static final int SHORT_SECONDS = 3;
     private static final int LONG_SECONDS = 30;
 
     private record Cost(double cpuSeconds, double historyBytes) {}
 
-    private Durations() {}
+    private GrowthWithDuration() {}
 
     static String markdown() throws IOException {
         StringBuilder text =
@@ -50,7 +50,7 @@ final class Durations {
 
     private static Cost elsewhere(Path file, int seconds) throws IOException {
         String[] figures =
-                OwnJava.run(256, Durations.class, file, seconds).strip().split(" ");
+                OwnJava.run(256, GrowthWithDuration.class, file, seconds).strip().split(" ");
         return new Cost(Long.parseLong(figures[0]) / 1e9, Long.parseLong(figures[1]));
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Searches pay for large values, and stop when they have used up their work. */
-class WorkTest {
+class WorkBudgetTest {
     private final List<Operation> operations = new ArrayList<>();
 
     @Test
@@ -29,7 +29,7 @@ class WorkTest {
                     Value.NIL);
         }
         add(4, new Command.Read("x"), new Value.Text("other"));
-        SerializationSearch search = new SerializationSearch(all(), false, new Work(1_000_000));
+        SerializationSearch search = new SerializationSearch(all(), false, new WorkBudget(1_000_000));
 
         assertThat(search.run(5_000)).isEqualTo(SearchResult.OPEN);
         assertThat(search.steps()).isLessThan(1_000);
@@ -43,7 +43,7 @@ class WorkTest {
         }
         add(4, new Command.Read("x"), new Value.Text(word.repeat(100)));
 
-        assertThat(new SerializationSearch(all(), false, new Work(10_000)).run(5_000))
+        assertThat(new SerializationSearch(all(), false, new WorkBudget(10_000)).run(5_000))
                 .isEqualTo(SearchResult.FITS);
     }
 
@@ -53,7 +53,7 @@ class WorkTest {
             add(i % 4, new Command.Insert("x", i), Value.NIL);
         }
         add(4, new Command.Read("x"), items(2_001));
-        Work work = new Work(Long.MAX_VALUE);
+        WorkBudget work = new WorkBudget(Long.MAX_VALUE);
 
         assertThat(new SerializationSearch(all(), false, work).run(20_000))
                 .isEqualTo(SearchResult.OPEN);
@@ -92,7 +92,7 @@ class WorkTest {
     }
 
     private UniqueItems carts(long work) {
-        return Objects.requireNonNull(UniqueItems.of(all(), new Work(work)));
+        return Objects.requireNonNull(UniqueItems.of(all(), new WorkBudget(work)));
     }
 
     private static Value items(int count) {

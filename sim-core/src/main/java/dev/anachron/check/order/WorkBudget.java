@@ -4,11 +4,11 @@ package dev.anachron.check.order;
  * A budget for what the steps of a search cost, since one step may copy a large value. A unit is
  * about one item that is copied or compared. It is counted, not timed, so verdicts are repeatable.
  */
-final class Work {
+final class WorkBudget {
     private final long limit;
     private long spent;
 
-    Work(long limit) {
+    WorkBudget(long limit) {
         this.limit = limit;
     }
 

@@ -6,13 +6,13 @@ import dev.anachron.base.RandomStream;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 
-class ClosureTest {
+class TransitiveClosureTest {
     private static final int NODES = 150;
 
     @Test
     void knowsEveryPathAfterEachEdge() {
         RandomStream random = RandomStream.root(1);
-        Closure closure = new Closure(NODES, new Work(Long.MAX_VALUE));
+        TransitiveClosure closure = new TransitiveClosure(NODES, new WorkBudget(Long.MAX_VALUE));
         boolean[][] path = new boolean[NODES][NODES];
         for (int edge = 0; edge < 300; edge++) {
             int one = random.nextInt(NODES);

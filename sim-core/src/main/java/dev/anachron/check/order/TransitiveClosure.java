@@ -7,12 +7,12 @@ import java.util.Arrays;
  * efficiency of a path retrieval data structure", 1986). A new edge visits only the nodes that gain
  * a successor.
  */
-final class Closure {
+final class TransitiveClosure {
     private static final int NONE = -1;
     private static final long[] NOTHING = {};
 
     private final int words;
-    private final Work work;
+    private final WorkBudget work;
 
     /** By node, a bit for each node that comes after it. */
     private final long[][] later;
@@ -25,7 +25,7 @@ final class Closure {
     private final IntList waiting = new IntList();
     private final IntList gained = new IntList();
 
-    Closure(int size, Work work) {
+    TransitiveClosure(int size, WorkBudget work) {
         this.words = (size + Long.SIZE - 1) / Long.SIZE;
         this.work = work;
         this.later = new long[size][];
