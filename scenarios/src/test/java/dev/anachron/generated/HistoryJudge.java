@@ -10,6 +10,7 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.Set;
 
 /** The history holds what the messages between clients and nodes said. */
 final class HistoryJudge implements Judge {
-    /** A client's operations are numbered from 1. */
+    /** A client's operations are numbered from 1. Its connections may draw from one counter. */
     private record Name(NodeId client, long serial) {}
 
     /** The messages of one operation. */
@@ -39,11 +40,7 @@ final class HistoryJudge implements Judge {
                 .keepsSessions(result.setup().cluster().settings())) {
             return; // an operation of a recipe consists of many requests
         }
-        Map<Name, Operation> operations = new HashMap<>();
-        Map<NodeId, Long> serials = new HashMap<>();
-        result.operations()
-                .forEach(one -> operations.put(
-                        new Name(one.client(), serials.merge(one.client(), 1L, Long::sum)), one));
+        Map<Name, Operation> operations = named(result);
         Map<Name, Exchange> exchanges = exchanges(result, operations);
         exchanges.keySet().stream()
                 .filter(name -> !operations.containsKey(name))
@@ -57,6 +54,35 @@ final class HistoryJudge implements Judge {
                         operation.text() + ", told " + exchange.answers);
             }
         });
+    }
+
+    /** One of several connections skips the numbers that the others drew, so the first request of an operation tells its number. */
+    private static Map<Name, Operation> named(Result result) {
+        Set<NodeId> sharing = new HashSet<>();
+        result.operations().stream()
+                .map(Operation::client)
+                .filter(client -> !client.equals(client.owner()))
+                .forEach(client -> sharing.addAll(List.of(client, client.owner())));
+        Map<NodeId, Integer> unsent = new HashMap<>();
+        Map<Integer, Long> drawn = new HashMap<>();
+        for (TraceEvent event : result.run().trace().events()) {
+            if (event instanceof Invoked invoked && sharing.contains(invoked.client())) {
+                unsent.put(invoked.client(), invoked.operation());
+            } else if (event instanceof Sent sent
+                    && sent.message() instanceof Request request
+                    && unsent.containsKey(sent.from())) {
+                drawn.put(unsent.remove(sent.from()), request.serial());
+            }
+        }
+        Map<Name, Operation> operations = new HashMap<>();
+        Map<NodeId, Long> serials = new HashMap<>();
+        for (Operation one : result.operations()) {
+            long next = serials.getOrDefault(one.client(), 0L) + 1;
+            long serial = Math.max(next, drawn.getOrDefault(one.id(), next));
+            serials.put(one.client(), serial);
+            operations.put(new Name(one.client(), serial), one);
+        }
+        return operations;
     }
 
     private static Map<Name, Exchange> exchanges(Result result, Map<Name, Operation> operations) {
