@@ -29,8 +29,8 @@ var FilmMessages;
 
 /**
  * @typedef {{id: !Array<number>, client: !Array<number>, invoked: !Float64Array, returned: !Float64Array,
- *   outcome: !Array<number>, call: !Array<number>, brief: !Array<number>, argument: !Array<number>,
- *   many: !Array<number>, result: !Array<number>, key: !Array<number>,
+ *   outcome: !Array<number>, failure: (!Array<number>|undefined), call: !Array<number>, brief: !Array<number>,
+ *   argument: !Array<number>, many: !Array<number>, result: !Array<number>, key: !Array<number>,
  *   servedBy: !Array<number>, kind: !Array<number>, mark: !Array<number>, stale: !Array<number>}}
  */
 var FilmOperations;
@@ -93,7 +93,8 @@ var FilmTimeouts;
  * @typedef {{states: !Array<!FilmSteps>, logs: !Array<{party: number, at: !Array<number>, slot: !Array<number>,
  *   term: !Array<number>, entry: !Array<number>}>, marks: !Array<!FilmSteps>, holdings: !Array<!FilmHolding>,
  *   entries: {text: !Array<number>, id: !Array<number>, brief: !Array<number>},
- *   versions: {text: !Array<number>, position: !Array<number>, epoch: !Array<number>, count: !Array<number>},
+ *   versions: {text: !Array<number>, times: (!Array<number>|undefined), position: !Array<number>,
+ *     epoch: !Array<number>, count: !Array<number>},
  *   leases: !Array<!FilmLease>, clocks: !Array<!FilmClock>, grips: !Array<!FilmGrip>,
  *   timeouts: (!Array<!FilmTimeouts>|undefined)}}
  */

@@ -127,7 +127,7 @@
 
 @if(!variant.excerpt().isEmpty())
 <details class="more"><summary><h3>The messages behind it</h3></summary>
-<p class="note">From the trace: the parties that had a hand in it, up to the answer. Bold lines are those the result hangs on; gaps of five lines and more are marked. 51@1 is entry 51 of the log, made in term 1.</p>
+<p class="note">From the trace: the parties that had a hand in it, up to the answer. Bold lines are those the result hangs on; gaps of five lines and more are marked. 51@1 is entry 51 of the log, made in term 1; where clocks order the writes, the first number is a timestamp.</p>
 <div class="scroll framed" tabindex="0" role="region" aria-label="Transcript excerpt">
 <table class="transcript">
 <thead><tr><th scope="col">Time</th><th scope="col">Where</th><th scope="col">What</th></tr></thead>

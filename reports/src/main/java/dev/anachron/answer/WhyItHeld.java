@@ -20,6 +20,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Replies;
 import dev.anachron.report.Report;
 import dev.anachron.report.ShownRequests;
 import dev.anachron.report.Steps;
@@ -139,12 +140,15 @@ public final class WhyItHeld {
         } else if (operation.outcome() == Outcome.FAIL && !operation.isRead()) {
             end = ", which was refused after " + after + ".";
         } else {
-            end = " and waited in vain "
+            Replies replies = Replies.to(operation, judged.dossier());
+            end = (replies == Replies.ONLY_REFUSALS ? " and was refused " : " and waited in vain ")
                     + (operation.returnedNanos() == SimTime.NEVER
                             ? "until the run ended"
                             : "for " + after + ", then it gave up")
                     + (operation.isRead()
-                            ? ": rather no answer than one that may be wrong."
+                            ? replies == Replies.NONE
+                                    ? ": rather no answer than one that may be wrong."
+                                    : ": rather no value than one that may be wrong."
                             : ". It received no acknowledgement.");
         }
         List<Claim> waits = new OutageStory(

@@ -112,6 +112,7 @@ public record Film(
      * @param invoked the start, as differences
      * @param returned the duration; -1 if it never returned
      * @param outcome in Jepsen's words: {@code ok}, {@code fail}, {@code info}
+     * @param failure how it ended without success, as the pictures say it: {@code refused}; none if it succeeded
      * @param call the command
      * @param brief the command in short
      * @param argument the value that it writes, adds or removes; none for other commands
@@ -130,6 +131,7 @@ public record Film(
             Numbers invoked,
             Numbers returned,
             Numbers outcome,
+            Numbers failure,
             Numbers call,
             Numbers brief,
             Numbers argument,

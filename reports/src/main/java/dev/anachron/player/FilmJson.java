@@ -103,6 +103,7 @@ public final class FilmJson {
         column("invoked", operations.invoked());
         column("returned", operations.returned());
         column("outcome", operations.outcome());
+        column("failure", operations.failure());
         column("call", operations.call());
         column("brief", operations.brief());
         column("argument", operations.argument());
@@ -220,6 +221,7 @@ public final class FilmJson {
 
     private void versions(NodeStates.Versions versions) {
         column("text", versions.text());
+        column("times", versions.times());
         column("position", versions.position());
         column("epoch", versions.epoch());
         column("count", versions.count());

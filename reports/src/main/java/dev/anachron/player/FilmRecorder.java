@@ -5,6 +5,7 @@ import dev.anachron.base.Shards;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.view.timeline.HoldSpan;
 import dev.anachron.picture.view.timeline.LeaderSpan;
 import dev.anachron.player.Film.Fault;
@@ -14,6 +15,7 @@ import dev.anachron.player.Film.Reign;
 import dev.anachron.player.Film.Tenure;
 import dev.anachron.player.Film.Window;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Steps;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.RoleSpan;
@@ -50,6 +52,9 @@ public final class FilmRecorder {
     private final Highlights cues;
     private final ClusterTimeline timeline;
     private final List<Moment> moments;
+    private final List<Window> windows;
+    private final List<Operation> requests;
+    private final Map<Integer, String> failures;
     private final WordTable words = new WordTable();
     private final List<Party> parties = new ArrayList<>();
     private final Map<NodeId, Integer> places = new LinkedHashMap<>();
@@ -58,6 +63,9 @@ public final class FilmRecorder {
     public FilmRecorder(Judged judged, Highlights cues) {
         this.timeline = judged.dossier().timeline();
         this.moments = moments(judged, cues.violations());
+        this.windows = windows(judged.run(), moments, cues.events());
+        this.requests = OperationRows.shown(judged.run().history(), windows, cues);
+        this.failures = Steps.failures(requests, judged.dossier());
         this.judged = judged;
         this.cues = cues;
     }
@@ -84,14 +92,13 @@ public final class FilmRecorder {
         Run run = judged.run();
         castParties();
 
-        List<Window> windows = windows(run, moments, cues.events());
         EventRows events = new EventRows(
                 words,
                 this::place,
                 judged.run().faults().stream().map(FaultReport::number).toList());
         events.read(run.trace().events(), windows);
         OperationRows operations = new OperationRows(words, this::place, cues);
-        operations.read(run.history(), windows);
+        requests.forEach(one -> operations.add(one, failures.get(one.id())));
         NodeStates interior = new NodeStateRecorder(this::place).of(run, windows, words);
         return new Film(
                 judged.variant().name(),
@@ -109,12 +116,12 @@ public final class FilmRecorder {
                 tenures(),
                 cues.story(),
                 moments,
-                log(windows),
+                log(),
                 cues.again(),
                 interior);
     }
 
-    private List<Film.Logged> log(List<Window> windows) {
+    private List<Film.Logged> log() {
         RecordingWindows shown = new RecordingWindows(windows);
         return judged.run().trace().log().stream()
                 .filter(line -> shown.contain(line.atNanos()))

@@ -35,7 +35,13 @@ public record HeldVersions(List<Version> versions, int count) implements Describ
         return versions.isEmpty() ? Version.NONE : versions.get(versions.size() - 1);
     }
 
-    /** For a picture; the stored film keeps {@link #text()}. */
+    /** As many as fit into a cell of a table. */
+    HeldVersions newestFew() {
+        return new HeldVersions(
+                versions.subList(Math.max(0, versions.size() - NEWEST), versions.size()), count);
+    }
+
+    /** For readers; {@link #text()} tells apart the versions of one moment. */
     public String text(VersionNotation notation) {
         return notation.isTime()
                 ? (count > versions.size() ? "… " : "")

@@ -1,6 +1,7 @@
 package dev.anachron.player;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.VersionNotation;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
@@ -8,6 +9,7 @@ import dev.anachron.player.Film.Window;
 import dev.anachron.player.NodeStates.Grip;
 import dev.anachron.trace.Clocks;
 import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.Timestamps;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
@@ -54,7 +56,7 @@ final class NodeStateRecorder {
                 marks,
                 held,
                 entries(entries, words),
-                versions(held, words),
+                versions(held, Timestamps.notation(run.trace()), words),
                 leases.rows(place),
                 ClockRows.of(clocks, place),
                 grips(run.faults()),
@@ -76,20 +78,29 @@ final class NodeStateRecorder {
     }
 
     private static NodeStates.Versions versions(
-            List<NodeStates.Holding> holdings, WordTable words) {
+            List<NodeStates.Holding> holdings, VersionNotation notation, WordTable words) {
         Column text = new Column();
+        Column times = new Column();
         Column position = new Column();
         Column epoch = new Column();
         Column count = new Column();
         for (long word : used(holdings.stream().map(NodeStates.Holding::version).toList())) {
             HeldVersions held = words.source(word, HeldVersions.class);
             text.add(word);
+            times.add(
+                    notation.isTime()
+                            ? words.number(held.newestFew().text(notation))
+                            : WordTable.NONE);
             position.add(held.newest().position());
             epoch.add(held.newest().epoch());
             count.add(held.count());
         }
         return new NodeStates.Versions(
-                text.numbers(), position.numbers(), epoch.numbers(), count.numbers());
+                text.numbers(),
+                times.numbers(),
+                position.numbers(),
+                epoch.numbers(),
+                count.numbers());
     }
 
     /** The different words in these columns. */

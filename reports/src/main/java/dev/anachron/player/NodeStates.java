@@ -80,11 +80,13 @@ public record NodeStates(
      * A row for each different set of versions.
      *
      * @param text the versions, as in {@link Holding#version()}
+     * @param times the newest ones in seconds, if they are timestamps; otherwise -1
      * @param position the position of the newest one
      * @param epoch its epoch
      * @param count the number of versions
      */
-    public record Versions(Numbers text, Numbers position, Numbers epoch, Numbers count) {}
+    public record Versions(
+            Numbers text, Numbers times, Numbers position, Numbers epoch, Numbers count) {}
 
     /**
      * A lease of a party, or a promise that it gave.

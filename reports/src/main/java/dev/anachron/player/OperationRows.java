@@ -9,9 +9,9 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.player.Film.Operations;
 import dev.anachron.player.Film.Window;
-
 import java.util.List;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Records the clients' operations within the windows. */
 final class OperationRows {
@@ -23,6 +23,7 @@ final class OperationRows {
     private final Column invoked = new Column();
     private final Column returned = new Column();
     private final Column outcome = new Column();
+    private final Column failure = new Column();
     private final Column call = new Column();
     private final Column brief = new Column();
     private final Column argument = new Column();
@@ -40,18 +41,18 @@ final class OperationRows {
         this.cues = cues;
     }
 
-    void read(History history, List<Window> windows) {
-        for (Operation operation : history.operations()) {
-            boolean seen = windows.stream()
-                    .anyMatch(window -> operation.invokedNanos() <= window.toNanos()
-                            && operation.returnedNanos() >= window.fromNanos());
-            if (seen || cues.marks().containsKey(operation.id())) {
-                add(operation);
-            }
-        }
+    /** The operations that overlap a window or are marked. */
+    static List<Operation> shown(History history, List<Window> windows, Highlights cues) {
+        return history.operations().stream()
+                .filter(operation -> cues.marks().containsKey(operation.id())
+                        || windows.stream()
+                                .anyMatch(window -> operation.invokedNanos() <= window.toNanos()
+                                        && operation.returnedNanos() >= window.fromNanos()))
+                .toList();
     }
 
-    private void add(Operation operation) {
+    /** @param ending how it ended without success; null if it succeeded */
+    void add(Operation operation, @Nullable String ending) {
         long returnedNanos = operation.returnedNanos();
         boolean never = returnedNanos == SimTime.NEVER;
         NodeId server = operation.servedBy();
@@ -60,6 +61,7 @@ final class OperationRows {
         invoked.add(operation.invokedNanos());
         returned.add(never ? -1 : returnedNanos - operation.invokedNanos());
         outcome.add(words.number(operation.outcome().text()));
+        failure.add(ending == null ? WordTable.NONE : words.number(ending));
         call.add(words.number(CommandWords.of(operation.command())));
         brief.add(words.number(CommandLabel.brief(operation.command())));
         String written = CommandLabel.argument(operation.command());
@@ -97,6 +99,7 @@ final class OperationRows {
                 invoked.numbers().differences(),
                 returned.numbers(),
                 outcome.numbers(),
+                failure.numbers(),
                 call.numbers(),
                 brief.numbers(),
                 argument.numbers(),

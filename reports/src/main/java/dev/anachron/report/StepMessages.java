@@ -11,8 +11,12 @@ import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +32,7 @@ final class StepMessages {
 
     private @Nullable Set<Arrival> arrivals;
 
-    private @Nullable List<TraceEvent> exchanged;
+    private @Nullable Map<NodeId, List<TraceEvent>> exchanged;
 
     private record Arrival(NodeId client, long atNanos) {}
 
@@ -61,28 +65,27 @@ final class StepMessages {
     /** The requests that its client sent during a step, and the refusals that it got. */
     List<TraceEvent> attemptsAndRefusals(Operation step) {
         if (exchanged == null) {
-            exchanged = trace.events().stream()
+            Map<NodeId, List<TraceEvent>> byClient = new LinkedHashMap<>();
+            clients.forEach(client -> byClient.put(client, new ArrayList<>()));
+            trace.events().stream()
                     .takeWhile(one -> one.atNanos() <= untilNanos)
-                    .filter(one -> clients.stream().anyMatch(client -> concerns(one, client)))
-                    .toList();
+                    .forEach(one -> client(one).map(byClient::get).ifPresent(own -> own.add(one)));
+            exchanged = byClient;
         }
-        return exchanged
-                .subList(
-                        BinarySearch.firstIndex(
-                                exchanged, one -> one.atNanos() >= step.invokedNanos()),
-                        BinarySearch.firstIndex(exchanged, one -> one.atNanos() > endNanos(step)))
-                .stream()
-                .filter(one -> concerns(one, step.client()))
-                .toList();
+        List<TraceEvent> own = exchanged.getOrDefault(step.client(), List.of());
+        return own.subList(
+                BinarySearch.firstIndex(own, one -> one.atNanos() >= step.invokedNanos()),
+                BinarySearch.firstIndex(own, one -> one.atNanos() > endNanos(step)));
     }
 
-    private static boolean concerns(TraceEvent event, NodeId client) {
-        return (event instanceof Sent sent
-                        && sent.from().equals(client)
-                        && sent.message() instanceof Request)
-                || (event instanceof Delivered got
-                        && got.to().equals(client)
-                        && Refusals.of(got.message()).isPresent());
+    /** Who sent this request or got this refusal; empty for other events. */
+    private static Optional<NodeId> client(TraceEvent event) {
+        if (event instanceof Sent sent && sent.message() instanceof Request) {
+            return Optional.of(sent.from());
+        }
+        return event instanceof Delivered got && Refusals.of(got.message()).isPresent()
+                ? Optional.of(got.to())
+                : Optional.empty();
     }
 
     /** Whether its client got a message at the moment at which the step ended. */

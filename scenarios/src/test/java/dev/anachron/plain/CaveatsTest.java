@@ -37,7 +37,7 @@ class CaveatsTest {
             run roaming-strong --no-report --set clients.user.consistency=eventual --set clients.user.routing=nearest | All reads went to the leader
             run far-replica --no-report --set clients.alice.sees=eu1                   | went to one node
             run only-a-follower --no-report                                            | c may not ask the leader n1
-            run bounded-untested --no-report                                           | No read was answered after 0.9
+            run bounded-untested --no-report                                           | No read had a result after 0.9
             run nobody-asks --no-report                                                | n3 served no client's read
             sweep nobody-asks --seeds 1..3                                             | A replica served no client's read
             run writer-left-behind --no-report                                         | writer may not ask the leader n2: its 'sees' allows only n1

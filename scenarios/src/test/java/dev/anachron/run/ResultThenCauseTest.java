@@ -38,7 +38,7 @@ class ResultThenCauseTest {
             pre-vote-no-answer  | disrupt the leader\\? .* In ‘base’, the leader changed once, but in ‘cure’ it did not change | leader changes | No check failed
             lease-pause-silent  | return old values\\? .*No read was stale.* In all variants, the leader changed once | n1 paused | No check failed
             shared-round        | The median read took | took 27 ms | NextOperation
-            bounded-untested    | at least 4.0 s | No read was answered after | despite
+            bounded-untested    | at least 4.0 s | No read had a result after | despite
             stalled-follower    | Reads were stale by | So r got a stale read | 17 stale reads instead
             stalled-leader      | There was nothing to measure | from n1 yet (944 ms | after 917 ms
             paused-follower     | The slowest write took | served only 30.6 % of the time | a write waited 14.1 ms

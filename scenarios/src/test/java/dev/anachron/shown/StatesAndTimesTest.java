@@ -59,7 +59,7 @@ class StatesAndTimesTest {
     @Test
     void aPauseThatLeavesNoNodeRunningHasAnEffect() throws Exception {
         assertThat(Shown.ofFile("idle-pause-is-an-outage").terminal())
-                .contains("ann would have got no answer for 400 ms, but asked nothing")
+                .contains("ann would have got no result for 400 ms, but asked nothing")
                 .doesNotContain("no fault touched anything");
         assertThat(Shown.ofFile("idle-pause-is-an-outage", "faults.1.pause=n1").terminal())
                 .contains("no fault touched anything");

@@ -48,6 +48,13 @@ class VotesAndRefusalsTest {
     }
 
     @Test
+    void aPromiseThatHeldByARefusalSaysSo() throws Exception {
+        assertThat(Shown.ofFile("held-by-refusing").variant("lease").why().steps())
+                .anyMatch(step -> step.text().contains("and was refused for 1"))
+                .noneMatch(step -> step.text().contains("no answer"));
+    }
+
+    @Test
     void aLeaderThatAnswersBeforeSavingDoesNotWaitForStorage() throws Exception {
         Shown shown =
                 Shown.ofFile("pair-power-cut", "cluster.settings.bugs=[acknowledge-before-saving]");

@@ -180,7 +180,8 @@ export class ClusterParties {
       return call + ' …';
     }
     if (outcome !== 'ok') {
-      return outcome === 'fail' ? 'failed' : 'no answer';
+      // Films of earlier releases do not say whether a node refused.
+      return operations.failure ? film.word(operations.failure[row]) : outcome === 'fail' ? 'failed' : 'no result';
     }
     const result = film.word(operations.result[row]);
     if (operations.kind[row] === Access.READ) {

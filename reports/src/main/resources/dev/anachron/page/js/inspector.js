@@ -16,7 +16,8 @@ function fieldsOf(film, party, at) {
   const inside = interiorOf(film);
   const objects = Array.from(inside.objects, ([key, object]) => {
     const held = inside.held(object.held.get(party), at);
-    return held && `${key} = ${held.value}` + (held.versions.text === '' ? '' : ` (version ${held.versions.text})`);
+    return held && `${key} = ${held.value}` + (held.versions.times ? ` (timestamp ${held.versions.times})`
+      : held.versions.text === '' ? '' : ` (version ${held.versions.text})`);
   });
   const fields = inside.fields[party].filter(field => !UNLISTED.includes(field.name))
     .map(field => inside.textOf(field, at) && `${field.name}: ${inside.textOf(field, at)}`);

@@ -3,7 +3,7 @@ import { NONE } from './codes.js';
 import { Film, lastNotAbove, summed } from './film.js';
 
 /** A database reports only values. */
-const NO_VERSIONS = { text: '', position: 0, epoch: 0, count: 0 };
+const NO_VERSIONS = { text: '', times: '', position: 0, epoch: 0, count: 0 };
 /** The words for a process that does not run, by its last change. */
 const STOPS = new Map([['CRASHED', 'down'], ['REFUSED', 'refuses to start'], ['PAUSED', 'paused']]);
 
@@ -64,7 +64,7 @@ class Interior {
     /** Where versions stand beside each other, none of them need be the newer one. */
     this.inOrder = data.versions.count.every(count => count === 1);
     this.versions = new Map(data.versions.text.map((word, row) => [word, { text: film.word(word), position: data.versions.position[row], epoch: data.versions.epoch[row],
-        count: data.versions.count[row] }]));
+        count: data.versions.count[row], times: data.versions.times ? film.word(data.versions.times[row]) : '' }]));
     this.labels = new Map(data.entries.text.map((word, row) => [word, { id: film.word(data.entries.id[row]), brief: film.word(data.entries.brief[row]) }]));
     data.states.forEach(steps => {
       this.fields[steps.party].push(

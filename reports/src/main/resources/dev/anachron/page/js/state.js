@@ -194,13 +194,13 @@ export function stateView(box, film, stage) {
         && held.versions.count === newest.count;
       const known = object.held.has(party);
       say(cell.value, held === null ? (known ? '–' : '') : held.value);
-      say(cell.version, held === null ? '' : held.versions.text
+      say(cell.version, held === null ? '' : (held.versions.times || held.versions.text)
         + (complete || (!inside.inOrder && same) ? '' : !inside.inOrder ? ' differs' : ' behind'));
       turn(cell.cell, 'behind', inside.inOrder ? (held !== null && !complete)
         || (held === null && known && newest !== undefined) : !same);
       turn(cell.cell, 'newest', inside.inOrder ? complete : same);
       const hint = inside.held(object.hinted.get(party), stage.at);
-      say(cell.hint, hint === null ? '' : 'for others: ' + hint.value + ' ' + hint.versions.text);
+      say(cell.hint, hint === null ? '' : 'for others: ' + hint.value + ' ' + (hint.versions.times || hint.versions.text));
     });
   }
 

@@ -37,7 +37,7 @@ public record ChallengeJudge(
         REACHED("You broke it. Now find the settings that withstand the same actions."),
         STILL_BROKEN("With these settings, the same actions still break it."),
         NOT_SERVING(
-                "That prevents the harm, but the cluster stops serving: another client would get no answer for 2 s. Find settings with which it goes on."),
+                "That prevents the harm, but the cluster stops serving: another client would get no result for 2 s. Find settings with which it goes on."),
         MISSED(
                 "With these settings, one of your actions has no effect, so the run proves nothing."),
         COUNTERED("Your setting stops your attack, but not every attack."),

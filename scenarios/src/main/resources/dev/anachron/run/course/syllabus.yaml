@@ -60,7 +60,7 @@ lessons:
     questions:
       - ask: Explain the CAP theorem with an example.
         answer: >-
-          While the network is split, clients on the smaller side get an old value or no answer. The level
+          While the network is split, clients on the smaller side get an old value or none. The level
           of their reads decides which.
         variant: eventual
       - ask: Why can a store not be strongly consistent and available on both sides of a partition?
@@ -543,7 +543,7 @@ levels:
 
 choices:
   - data: Account balance, stock, permissions
-    need: Would an old value cost money, or let the wrong person in? Then rather no answer than an old one.
+    need: Would an old value cost money, or let the wrong person in? Then rather no value than an old one.
     level: strong
   - data: User names, seats, locks
     need: May only one person get it? Then look and take in a single step, for a fresh look is not enough.

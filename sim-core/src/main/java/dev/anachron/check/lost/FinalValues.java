@@ -51,7 +51,7 @@ final class FinalValues {
         return judged.isEmpty()
                 ? Verdict.untested(
                         unanswered > 0
-                                ? "No final read was answered."
+                                ? "No final read had a result."
                                 : "There was no final read of a set, a counter or a register that had been changed.")
                 : Verdict.validFor(
                         judged.size(),
@@ -60,7 +60,7 @@ final class FinalValues {
                                 + (unanswered == 0
                                         ? ""
                                         : " " + Counts.of(unanswered, "other")
-                                                + " had no answer."));
+                                                + " had no result."));
     }
 
     private static Verdict judge(LastRead last, List<Operation> lacked, Dossier run) {

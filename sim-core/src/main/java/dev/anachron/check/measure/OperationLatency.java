@@ -84,7 +84,7 @@ public record OperationLatency(
         };
         return which + " of the latency of " + (reads ? "reads" : "writes") + counted
                 + ", in milliseconds" + (percentile == null ? "." : " (nearest rank).")
-                + (among == Among.ANSWERED ? "" : " It is infinite if that request got no answer.");
+                + (among == Among.ANSWERED ? "" : " It is infinite if that request got no result.");
     }
 
     @Override

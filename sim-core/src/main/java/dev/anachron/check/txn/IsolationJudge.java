@@ -103,7 +103,7 @@ public final class IsolationJudge {
             return all;
         }
         Verdict doubt =
-                Verdict.unknown("Several transactions without an answer wrote the same value to "
+                Verdict.unknown("Several transactions without a result wrote the same value to "
                         + on.keyName(on.guessed().nextSetBit(0))
                         + ": a read of that does not say which of them it saw.");
         new IsolationJudge(on.without(on.guessed()), budget, numbers)

@@ -90,7 +90,7 @@ record OutageSentences(Notation say) {
 
     private String waited(OutageClaim.Outage outage, String length) {
         if (!say.asked(outage.client(), outage.fromNanos(), outage.atNanos())) {
-            return say.name(outage.client()) + " would have got no answer "
+            return say.name(outage.client()) + " would have got no result "
                     + (outage.shard().isEmpty() ? "" : "from " + outage.shard() + " ") + "for "
                     + length + ", but asked nothing";
         }

@@ -28,8 +28,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         super(
                 "latency-by-variant",
                 "Latency by variant",
-                "Each line reaches from the median to the 99th percentile (p99). Operations without an"
-                        + " answer count as the slowest. Dashes lead to the p99 that also counts the requests"
+                "Each line reaches from the median to the 99th percentile (p99). Operations without a"
+                        + " result count as the slowest. Dashes lead to the p99 that also counts the requests"
                         + " that waiting clients never sent.");
     }
 

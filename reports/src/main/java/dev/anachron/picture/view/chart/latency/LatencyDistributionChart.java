@@ -33,7 +33,7 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
                 "latency-distribution",
                 "Latency by percentile",
                 "The height at 99 is the latency that 99 of 100 operations did not exceed. Operations"
-                        + " without an answer count as the slowest, and have crosses. A dashed line also"
+                        + " without a result count as the slowest, and have crosses. A dashed line also"
                         + " counts the requests that waiting clients never sent (coordinated omission).");
     }
 

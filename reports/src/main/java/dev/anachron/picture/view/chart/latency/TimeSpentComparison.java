@@ -65,7 +65,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 "where-the-time-went",
                 "Where the time went",
                 "Each bar divides the mean latency of answered operations along their critical paths. Typical"
-                        + " operations are the tenth around the median. Operations without an answer count as the slowest, and have no path.");
+                        + " operations are the tenth around the median. Operations without a result count as the slowest, and have no path.");
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
                         "Diamonds are medians; lines end at p99.",
                         alt,
                         "",
-                        new Figure.Note("A cross marks a p99 without an answer.")),
+                        new Figure.Note("A cross marks a p99 without a result.")),
                 latency(places),
                 staleness(places),
                 series));
