@@ -2,12 +2,14 @@ package dev.anachron.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.Answer;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.compat.Pair;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.generated.Document;
@@ -17,9 +19,13 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import dev.anachron.report.Steps;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
@@ -28,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,30 +66,73 @@ class StoriesAreTrueTest {
     /** The stories of generated runs have more kinds of claims. */
     private static final int KINDS = 15;
 
+    /** In 295, a row of the steps tells a refusal. In 549, a leader answers before it saves. */
+    private static final List<Long> RARE = List.of(295L, 549L);
+
+    /** The kinds of sentences that the auditors must meet in generated runs. */
+    private static final List<String> SENTENCES = List.of(
+            "all paused",
+            "asked nothing",
+            "cell, down",
+            "cell, in log",
+            "cell, leader",
+            "cell, value",
+            "in memory",
+            "no answer",
+            "no result",
+            "not served",
+            "refused",
+            "row, got it again",
+            "row, refused",
+            "row, repeated answer",
+            "row, time",
+            "row, waited for",
+            "row, waits",
+            "sum, at least",
+            "sum, exactly",
+            "timestamp",
+            "to store",
+            "was refused");
+
     private final Map<String, Integer> kinds = new TreeMap<>();
     private final Map<String, Integer> protocols = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
+
+    private final Audits sentences = new Audits();
 
     private int runs;
 
     @Tag("long")
     @Test
-    void ofGeneratedRuns() {
+    void ofGeneratedRuns() throws InvalidScenarioException {
         int refused = 0;
         for (long number = 1; runs < RUNS && wrong.size() < EXAMPLES; number++) {
-            Document scenario = ScenarioGenerator.numbered(number)
-                    .with("expect", Map.of("unavailable-for", "< 300ms"));
             try {
-                audit("generated " + number, scenario.load().scenario(), true);
+                auditGenerated(number);
             } catch (InvalidScenarioException e) {
                 refused++;
             }
         }
-        System.out.println(
-                refused + " refused, " + runs + " runs " + protocols + "; claims " + kinds);
+        for (long number : RARE) {
+            auditGenerated(number);
+        }
+        System.out.println(refused + " refused, " + runs + " runs " + protocols + "; claims "
+                + kinds + "; sentences " + sentences.met());
 
         assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
+        assertThat(sentences.met().keySet()).containsAll(SENTENCES);
+    }
+
+    private void auditGenerated(long number) throws InvalidScenarioException {
+        Document scenario = ScenarioGenerator.numbered(number)
+                .with("expect", Map.of("unavailable-for", "< 300ms"));
+        audit("generated " + number, scenario.load().scenario(), true);
+    }
+
+    @AfterEach
+    void noSentenceIsFalse() {
+        assertThat(sentences.wrong().stream().distinct()).isEmpty();
     }
 
     @Test
@@ -202,6 +252,7 @@ class StoriesAreTrueTest {
         Judged judged = Judgement.within(
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         Judged told = withCauses ? StoryCauses.of(judged) : judged;
+        auditSentences(name, scenario, told);
         List<Finding> findings = told.explained().stream()
                 .filter(finding -> !told.claims(finding).isEmpty())
                 .toList();
@@ -218,6 +269,23 @@ class StoriesAreTrueTest {
             }
         }
         return told;
+    }
+
+    private void auditSentences(String name, Scenario scenario, Judged judged) {
+        new SentenceAuditor(judged, sentences.of(name)).audit();
+        boolean candidacies = judged.explained().stream()
+                .flatMap(finding -> judged.claims(finding).stream())
+                .anyMatch(OutageClaim.Candidacies.class::isInstance);
+        if (scenario.variants().size() > 1 || !(candidacies || Steps.isDrawn(judged))) {
+            return;
+        }
+        Report report = Runs.compose(scenario, List.of(judged), new Runs.Maker("", ""));
+        new LateVoteAuditor(judged, sentences).audit(Answer.of(report).text());
+        if (Steps.isDrawn(judged)) {
+            Report shown = Runs.shown(report);
+            new StepRowAuditor(shown.main(), sentences)
+                    .audit(PageView.of(shown, film -> "").shown().steps().drawing());
+        }
     }
 
     private void audit(String name, Judged judged, Finding finding) {

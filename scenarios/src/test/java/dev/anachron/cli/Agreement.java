@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Whether a page says the same everywhere: in its answer, its marks, its stories and its tables. */
 final class Agreement {
     private static final Pattern NAMED = Pattern.compile("‘([^’]+)’");
     private static final Pattern COUNT = Pattern.compile("^(\\d+)\\b");
+    private static final Pattern OUTAGE =
+            Pattern.compile("(an outage took|writes had an outage|clients were served only).*");
     private static final String HELD = "Why it held";
 
     private final PageView page;
@@ -62,10 +65,11 @@ final class Agreement {
                 "it says that nothing happened, and the first mark that something did");
     }
 
-    /** A cure's mark leaves out what its failure has violated, too. */
-    private boolean aFailureViolated(String promise) {
-        return page.variants().stream()
+    /** Of the failure, which is the shown variant or else the first with the error. */
+    private boolean theFailureViolated(String promise) {
+        return Stream.concat(Stream.of(page.shown()), page.variants().stream())
                 .filter(one -> one.row().mark().wrong())
+                .limit(1)
                 .flatMap(one -> one.verdicts().stream())
                 .anyMatch(one -> PromiseNouns.of(one.name()).equals(promise)
                         && one.badge().style().equals("bad"));
@@ -87,11 +91,12 @@ final class Agreement {
                 name + "is marked " + mark.text() + ", and tells " + title);
         String told = variant.why().heading().split(":", 2)[0];
         boolean cured = "0".equals(numbers.get(subject)) || "good".equals(verdicts.get(subject));
+        // A good mark names a violation unless the failure has it, too. An outage is no violation.
         expect(
                 !mark.good()
-                        || !mark.but().isEmpty()
+                        || !(mark.but().isEmpty() || OUTAGE.matcher(mark.but()).matches())
                         || title.equals(HELD)
-                        || (cured && aFailureViolated(told)),
+                        || (cured && theFailureViolated(told)),
                 name + "is marked " + mark.text() + ", and tells " + title);
         boolean held = verdicts.containsKey(told)
                 ? "good".equals(verdicts.get(told))
@@ -101,7 +106,11 @@ final class Agreement {
                 name + "tells " + title + ", and the table has " + told + " "
                         + verdicts.getOrDefault(told, numbers.get(told)));
         boolean back = mark.what().contains("older than before");
-        if (back) { // which no measure counts
+        if (back && mark.value().equals("0")) {
+            expect(
+                    !variant.glance().wide().contains("older than before"),
+                    name + "is marked " + mark.text() + ", and its picture shows one");
+        } else if (back) { // which no measure counts
             expect(
                     // Only lanes, which have captions, count the errors of the whole run.
                     variant.glance().captions().isEmpty()

@@ -301,7 +301,8 @@ class ClassNotationTest {
                     Files.writeString(file, damaged);
                     Throwable refusal =
                             catchThrowable(() -> HistoryFile.read(file, HistoryFile.As.IT_SAYS));
-                    if (refusal == null && !lanes.contains("|-") && !lanes.contains("|─")) {
+                    if (leavesPaddedCells(lanes, bar)) {
+                        assertThat(refusal).as(damaged).isNull();
                         assertThat(check(damaged).unwrapped())
                                 .as(damaged)
                                 .contains("add a bar there");
@@ -313,6 +314,14 @@ class ClassNotationTest {
                 }
             }
         }
+    }
+
+    /** Whether only spaces surround the operations, and the bar borders the gap between two of them, which then share the other bar. */
+    private static boolean leavesPaddedCells(String lanes, int bar) {
+        return !lanes.contains("-|")
+                && !lanes.contains("─|")
+                && (lanes.substring(bar).matches("(?s)\\| +\\|.*")
+                        || lanes.substring(0, bar).matches("(?s).*\\| +"));
     }
 
     /** Lanes with or without names, whose operations have lines, spaces or nothing around them, and may share a bar. */

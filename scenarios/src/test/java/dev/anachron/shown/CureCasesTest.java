@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.VariantHeadline;
+import dev.anachron.audit.Audits;
+import dev.anachron.audit.CureAuditor;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
@@ -83,6 +85,10 @@ class CureCasesTest {
                                 "local: { cluster.settings.reads: local, expect: { linearizable: violated } }\nabout: lost-writes"));
         assertThat(Answer.of(report).text())
                 .containsPattern("outage took [^(]+ \\(‘local’ had this problem, too\\)");
+        Audits costs = new Audits();
+        new CureAuditor(report, costs).audit();
+        assertThat(costs.wrong()).isEmpty();
+        assertThat(costs.met()).containsKey("cure, shared");
     }
 
     @ParameterizedTest

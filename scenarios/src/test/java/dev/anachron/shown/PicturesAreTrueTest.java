@@ -3,6 +3,8 @@ package dev.anachron.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
+import dev.anachron.audit.Audits;
+import dev.anachron.audit.LateCopyAuditor;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
@@ -96,8 +98,9 @@ class PicturesAreTrueTest {
     }
 
     @Test
-    void anArrowCarriesItsOwnDelay() throws Exception {
+    void anArrowAndALateCopyCarryTheirOwnDelays() throws Exception {
         Random random = new Random(2);
+        Audits copies = new Audits();
         int compared = 0;
         for (int seed = 1; seed <= scenarios(); seed++) {
             String slow = "n" + (2 + random.nextInt(4));
@@ -113,6 +116,7 @@ class PicturesAreTrueTest {
                     delay);
             Shown shown = Shown.of(yaml);
             Drawing picture = shown.page().shown().glance().drawing();
+            new LateCopyAuditor(shown.report().main(), copies.of(yaml)).audit(picture);
             for (Text label : picture.texts()) {
                 Matcher millis = DELAY.matcher(label.words());
                 if (millis.find()) {
@@ -125,6 +129,8 @@ class PicturesAreTrueTest {
             }
         }
         assertThat(compared).isGreaterThan(scenarios() / 10);
+        assertThat(copies.wrong()).isEmpty();
+        assertThat(copies.met()).containsKeys("comes later", "gets the copy again");
     }
 
     /** Whether an arrow leads from the sender to the receiver of a message that took so long. */

@@ -2,8 +2,11 @@ package dev.anachron.shown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.audit.Audits;
+import dev.anachron.audit.LateCopyAuditor;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.page.VariantView;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +54,14 @@ class StatesAndTimesTest {
 
     @Test
     void aCopyComesWhenItEntersTheLog() throws Exception {
-        assertThat(Shown.words(
-                        Shown.ofFile("copy-yet-lacks").variant("base").glance().drawing()))
-                .contains("9 comes 311 ms later", "9 in log");
+        Shown shown = Shown.ofFile("copy-yet-lacks");
+        Drawing picture = shown.variant("base").glance().drawing();
+        Audits copies = new Audits();
+        new LateCopyAuditor(shown.report().main(), copies).audit(picture);
+
+        assertThat(Shown.words(picture)).contains("9 comes 311 ms later", "9 in log");
+        assertThat(copies.wrong()).isEmpty();
+        assertThat(copies.met()).containsKeys("comes later", "gets the copy");
     }
 
     @Test

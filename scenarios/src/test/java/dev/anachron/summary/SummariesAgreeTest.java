@@ -7,11 +7,16 @@ import dev.anachron.answer.Answer;
 import dev.anachron.answer.ResultSentences;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
+import dev.anachron.audit.Audits;
+import dev.anachron.audit.CureAuditor;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.cli.run.ShortTranscript;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Simulation;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.text.Cause;
+import dev.anachron.explain.text.Narrator;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
@@ -43,6 +48,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +105,9 @@ class SummariesAgreeTest {
             checkLowerBound(blamed.get(i), blamed, page.variants().get(i), page.table());
         }
         checkTerminal(report, page.table());
+        Audits costs = new Audits();
+        new CureAuditor(report, costs).audit();
+        assertThat(costs.wrong()).isEmpty();
         if (generated) {
             checkAnswer(report);
             checkSentences(report);
@@ -166,16 +175,16 @@ class SummariesAgreeTest {
                 .noneMatch(title -> atLeast && title.matches("\\S+ had an outage of \\d.*"));
     }
 
-    /** At most three sentences, or four for a cause's sake. One at most says that nothing broke, and no room is made by hiding harm. */
+    /** At most three sentences, or four with the cause in the design. One at most says that nothing broke, and no room is made by hiding harm. */
     private static void checkSentences(Report report) {
         String answer = new Answer("", Answer.of(report).parts(), "").text();
         List<String> sentences = List.of(answer.split("(?<=\\.) ", -1));
         assertThat(sentences)
                 .hasSizeLessThanOrEqualTo(
-                        report.summary().variant(report.main()).explained() == null
-                                        || answer.contains("The decisive fault")
-                                ? 3
-                                : 4);
+                        causesInTheDesign(report).anyMatch(answer::contains)
+                                        && !answer.contains("The decisive fault")
+                                ? 4
+                                : 3);
         assertThat(answer).doesNotContain(": The decisive");
         assertThat(sentences)
                 .filteredOn(
@@ -197,6 +206,15 @@ class SummariesAgreeTest {
                         && (!shown.wrong() || (harm.isLasting() && !harm.isAbout(shown.subject()))))
                 .ifPresent(harm -> assertThat(answer)
                         .containsIgnoringCase(ResultSentences.clause(main, harm.subject())));
+    }
+
+    private static Stream<String> causesInTheDesign(Report report) {
+        Judged main = report.main();
+        return Stream.ofNullable(report.summary().variant(main).explained())
+                .flatMap(finding -> new Narrator(main.dossier())
+                        .causes(new Claims(main.claims(finding)), type -> true, true))
+                .filter(Cause::ofDesign)
+                .map(Cause::text);
     }
 
     private static void checkAnswer(Report report) {

@@ -92,6 +92,18 @@ record NamedMessages(KeyEvents keyEvents) {
                 .findFirst();
     }
 
+    /** Whether it is a copy of a change that another message had brought to its receiver. */
+    boolean isRepeatedCopy(DrawnMessage message) {
+        return keyEvents
+                .claims(ReplicationClaim.Made.class)
+                .filter(made -> isCopy(message, made))
+                .anyMatch(made -> keyEvents
+                                .messages()
+                                .appendedNanos(
+                                        message.sent().to(), made.change().version(), 0)
+                        < message.endedNanos());
+    }
+
     private String name(DrawnMessage message) {
         if (message.sent().message() instanceof Request) {
             return "request";

@@ -191,7 +191,10 @@ final class NodeMoments {
             add(
                     message.endedNanos(),
                     claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA,
-                    to + " gets the " + first.name(),
+                    to + " gets the " + first.name()
+                            + (new NamedMessages(keyEvents).isRepeatedCopy(message)
+                                    ? " again"
+                                    : ""),
                     " after " + FaultLabels.span(message.nanos()));
             return;
         }
