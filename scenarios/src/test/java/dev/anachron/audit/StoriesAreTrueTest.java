@@ -121,6 +121,7 @@ class StoriesAreTrueTest {
 
         assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
+        noSentenceIsFalse();
         assertThat(sentences.met().keySet()).containsAll(SENTENCES);
     }
 
