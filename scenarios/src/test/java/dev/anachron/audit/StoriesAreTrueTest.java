@@ -227,6 +227,27 @@ class StoriesAreTrueTest {
         assertThat(kinds).containsEntry("Outage", 1);
     }
 
+    /** In generated runs, a pause of all nodes mostly has other effects, too. */
+    @Test
+    void ofAPauseThatNoRequestMeets() throws InvalidScenarioException {
+        Source source = new Source("idle.yaml", """
+                duration: 3s
+                cluster: { protocol: quorum, nodes: 3 }
+                clients: [{ name: ann, workload: register, rate: 1/s }]
+                faults: [{ at: 1s, for: 400ms, pause: all }]
+                """);
+        for (long seed = 1; seed <= 5; seed++) {
+            audit(
+                    "idle " + seed,
+                    ScenarioLoader.load(source, new Overrides(List.of(), seed, List.of()))
+                            .scenario(),
+                    false);
+        }
+
+        assertThat(wrong).isEmpty();
+        assertThat(sentences.met()).containsEntry("all paused", 5);
+    }
+
     /** The outages of two shards overlap, and only one of them answers in between. */
     @Test
     void ofTransactionsOnTwoShards() throws InvalidScenarioException {
