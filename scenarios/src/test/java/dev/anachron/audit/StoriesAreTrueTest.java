@@ -19,7 +19,10 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.page.PageView;
+import dev.anachron.page.HighlightSelector;
+import dev.anachron.picture.view.story.StepDiagram;
+import dev.anachron.player.Film;
+import dev.anachron.player.FilmRecorder;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
@@ -51,6 +54,7 @@ class StoriesAreTrueTest {
 
     private static final int ALL = 2_000;
     private static final int EXAMPLES = 40;
+    private static final long FILMED_EVENTS = 20_000;
 
     /** The steps of a checker's search. With the usual budget one hard history takes as long as thousands of others. */
     private static final long BUDGET = 10_000;
@@ -302,11 +306,16 @@ class StoriesAreTrueTest {
             return;
         }
         Report report = Runs.compose(scenario, List.of(judged), new Runs.Maker("", ""));
-        new LateVoteAuditor(judged, sentences).audit(Answer.of(report).text());
+        if (candidacies) {
+            new LateVoteAuditor(judged, sentences).audit(Answer.of(report).text());
+        }
         if (Steps.isDrawn(judged)) {
-            Report shown = Runs.shown(report);
-            new StepRowAuditor(shown.main(), sentences)
-                    .audit(PageView.of(shown, film -> "").shown().steps().drawing());
+            Judged watched = Runs.shown(report).main();
+            Film film = FilmRecorder.record(
+                            watched, HighlightSelector.withoutVerdicts(watched, 0, FILMED_EVENTS))
+                    .film();
+            StepDiagram.of(watched, null, film)
+                    .ifPresent(table -> new StepRowAuditor(watched, sentences).audit(table.wide()));
         }
     }
 
