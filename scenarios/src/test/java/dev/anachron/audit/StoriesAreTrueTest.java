@@ -2,12 +2,14 @@ package dev.anachron.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.answer.Answer;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.compat.Pair;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.generated.Document;
@@ -17,9 +19,16 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.page.HighlightSelector;
+import dev.anachron.picture.view.story.StepDiagram;
+import dev.anachron.player.Film;
+import dev.anachron.player.FilmRecorder;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import dev.anachron.report.Steps;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
@@ -28,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +54,7 @@ class StoriesAreTrueTest {
 
     private static final int ALL = 2_000;
     private static final int EXAMPLES = 40;
+    private static final long FILMED_EVENTS = 20_000;
 
     /** The steps of a checker's search. With the usual budget one hard history takes as long as thousands of others. */
     private static final long BUDGET = 10_000;
@@ -59,30 +70,74 @@ class StoriesAreTrueTest {
     /** The stories of generated runs have more kinds of claims. */
     private static final int KINDS = 15;
 
+    /** In 295, a row of the steps tells a refusal. In 549, a leader answers before it saves. */
+    private static final List<Long> RARE = List.of(295L, 549L);
+
+    /** The kinds of sentences that the auditors must meet in generated runs. */
+    private static final List<String> SENTENCES = List.of(
+            "all paused",
+            "asked nothing",
+            "cell, down",
+            "cell, in log",
+            "cell, leader",
+            "cell, value",
+            "in memory",
+            "no answer",
+            "no result",
+            "not served",
+            "refused",
+            "row, got it again",
+            "row, refused",
+            "row, repeated answer",
+            "row, time",
+            "row, waited for",
+            "row, waits",
+            "sum, at least",
+            "sum, exactly",
+            "timestamp",
+            "to store",
+            "was refused");
+
     private final Map<String, Integer> kinds = new TreeMap<>();
     private final Map<String, Integer> protocols = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
+
+    private final Audits sentences = new Audits();
 
     private int runs;
 
     @Tag("long")
     @Test
-    void ofGeneratedRuns() {
+    void ofGeneratedRuns() throws InvalidScenarioException {
         int refused = 0;
         for (long number = 1; runs < RUNS && wrong.size() < EXAMPLES; number++) {
-            Document scenario = ScenarioGenerator.numbered(number)
-                    .with("expect", Map.of("unavailable-for", "< 300ms"));
             try {
-                audit("generated " + number, scenario.load().scenario(), true);
+                auditGenerated(number);
             } catch (InvalidScenarioException e) {
                 refused++;
             }
         }
-        System.out.println(
-                refused + " refused, " + runs + " runs " + protocols + "; claims " + kinds);
+        for (long number : RARE) {
+            auditGenerated(number);
+        }
+        System.out.println(refused + " refused, " + runs + " runs " + protocols + "; claims "
+                + kinds + "; sentences " + sentences.met());
 
         assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
+        noSentenceIsFalse();
+        assertThat(sentences.met().keySet()).containsAll(SENTENCES);
+    }
+
+    private void auditGenerated(long number) throws InvalidScenarioException {
+        Document scenario = ScenarioGenerator.numbered(number)
+                .with("expect", Map.of("unavailable-for", "< 300ms"));
+        audit("generated " + number, scenario.load().scenario(), true);
+    }
+
+    @AfterEach
+    void noSentenceIsFalse() {
+        assertThat(sentences.wrong().stream().distinct()).isEmpty();
     }
 
     @Test
@@ -176,6 +231,27 @@ class StoriesAreTrueTest {
         assertThat(kinds).containsEntry("Outage", 1);
     }
 
+    /** In generated runs, a pause of all nodes mostly has other effects, too. */
+    @Test
+    void ofAPauseThatNoRequestMeets() throws InvalidScenarioException {
+        Source source = new Source("idle.yaml", """
+                duration: 3s
+                cluster: { protocol: quorum, nodes: 3 }
+                clients: [{ name: ann, workload: register, rate: 1/s }]
+                faults: [{ at: 1s, for: 400ms, pause: all }]
+                """);
+        for (long seed = 1; seed <= 5; seed++) {
+            audit(
+                    "idle " + seed,
+                    ScenarioLoader.load(source, new Overrides(List.of(), seed, List.of()))
+                            .scenario(),
+                    false);
+        }
+
+        assertThat(wrong).isEmpty();
+        assertThat(sentences.met()).containsEntry("all paused", 5);
+    }
+
     /** The outages of two shards overlap, and only one of them answers in between. */
     @Test
     void ofTransactionsOnTwoShards() throws InvalidScenarioException {
@@ -202,6 +278,7 @@ class StoriesAreTrueTest {
         Judged judged = Judgement.within(
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         Judged told = withCauses ? StoryCauses.of(judged) : judged;
+        auditSentences(name, scenario, told);
         List<Finding> findings = told.explained().stream()
                 .filter(finding -> !told.claims(finding).isEmpty())
                 .toList();
@@ -218,6 +295,28 @@ class StoriesAreTrueTest {
             }
         }
         return told;
+    }
+
+    private void auditSentences(String name, Scenario scenario, Judged judged) {
+        new SentenceAuditor(judged, sentences.of(name)).audit();
+        boolean candidacies = judged.explained().stream()
+                .flatMap(finding -> judged.claims(finding).stream())
+                .anyMatch(OutageClaim.Candidacies.class::isInstance);
+        if (scenario.variants().size() > 1 || !(candidacies || Steps.isDrawn(judged))) {
+            return;
+        }
+        Report report = Runs.compose(scenario, List.of(judged), new Runs.Maker("", ""));
+        if (candidacies) {
+            new LateVoteAuditor(judged, sentences).audit(Answer.of(report).text());
+        }
+        if (Steps.isDrawn(judged)) {
+            Judged watched = Runs.shown(report).main();
+            Film film = FilmRecorder.record(
+                            watched, HighlightSelector.withoutVerdicts(watched, 0, FILMED_EVENTS))
+                    .film();
+            StepDiagram.of(watched, null, film)
+                    .ifPresent(table -> new StepRowAuditor(watched, sentences).audit(table.wide()));
+        }
     }
 
     private void audit(String name, Judged judged, Finding finding) {
