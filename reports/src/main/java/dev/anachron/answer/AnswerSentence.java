@@ -26,6 +26,8 @@ record AnswerSentence(String text, Rank rank, String role, int size, boolean add
         LAST_STEP,
         /** The fault without which the harm does not happen. */
         FAULT,
-        EXTRA
+        EXTRA,
+        /** Whether the gravest harms occurred. It comes on top if the subject of a question is unknown, even below the table. */
+        GRAVEST
     }
 }

@@ -80,7 +80,7 @@ public final class AuthorTemplates {
     }
 
     public static boolean bearsOut(Judged judged) {
-        return judged.met() && judged.vacuity().isEmpty();
+        return judged.met() && judged.isRealTest();
     }
 
     /** The run of a variant. The scenario as written is the variant without changes. */

@@ -72,7 +72,7 @@ public record VariantHeadline(String value, String what, String but, String styl
     public String beside(Judged own, Judged other) {
         return Texts.sentence(text())
                 + OutageCost.ofCure(other, own)
-                        .filter(cost -> wrong() && other.vacuity().isEmpty())
+                        .filter(cost -> wrong() && other.isRealTest())
                         .flatMap(cost -> cost.forComparison(own))
                         .map(sentence -> " " + sentence)
                         .orElse("");
@@ -190,7 +190,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         }
         boolean tested = number.map(one -> !one.failures().areAll())
                 .orElse(subject.equals(Subjects.PROMISES) || Harm.isKept(judged, subject));
-        return tested && judged.vacuity().isEmpty() ? GOOD : OPEN;
+        return tested && judged.isRealTest() ? GOOD : OPEN;
     }
 
     /** A number with its noun and the failures that it leaves out, or else a clause. It has no style yet. */

@@ -42,6 +42,14 @@ public sealed interface Doubt {
         }
     }
 
+    /** The faults had no effect, and a variant that they may harm did not run. */
+    record NoEffect() implements Doubt {
+        @Override
+        public String text() {
+            return "the faults changed nothing in this variant";
+        }
+    }
+
     /** No run could have broken a promise that the user named. */
     record Untested(String promise) implements Doubt {
         @Override

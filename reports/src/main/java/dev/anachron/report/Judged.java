@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * @param odds the probability of the violation, moment by moment
  * @param needs for each broken promise, by the name of its checker, what became of it in runs without some faults
  * @param selected the finding that answers the scenario's question; null before a report has chosen one
- * @param withstood whether faults that had no effect here harmed another variant
+ * @param comparison what the other variants show about faults that had no effect here
  */
 public record Judged(
         Scenario.Variant variant,
@@ -68,7 +68,7 @@ public record Judged(
         Odds odds,
         Map<String, Causes> needs,
         @Nullable Finding selected,
-        boolean withstood) {
+        WithstoodFaults.Result comparison) {
     /** The promises whose violations clients can see. These always have a story. */
     private static final List<String> EXPLAINED = List.of(
             "linearizable", "monotonic-reads", "durability", "mutual-exclusion", NoExceptions.NAME);
@@ -103,7 +103,7 @@ public record Judged(
                 odds,
                 needs,
                 selected,
-                false);
+                WithstoodFaults.Result.NONE);
     }
 
     /** A result that is in no report yet. */
@@ -230,7 +230,7 @@ public record Judged(
                 odds,
                 needs,
                 selected,
-                withstood);
+                comparison);
     }
 
     /** This result with the faults that the violation needs. */
@@ -246,7 +246,7 @@ public record Judged(
                 odds,
                 needs,
                 selected,
-                withstood);
+                comparison);
     }
 
     /** This result with the probability of the violation. */
@@ -262,7 +262,7 @@ public record Judged(
                 found,
                 needs,
                 selected,
-                withstood);
+                comparison);
     }
 
     /** This result with the finding that its terminal, page and slides show. */
@@ -278,11 +278,16 @@ public record Judged(
                 odds,
                 needs,
                 finding,
-                withstood);
+                comparison);
     }
 
-    /** This result, whose faults had no effect because it withstood them. */
-    Judged withstanding() {
+    /** Whether faults that had no effect here harmed another variant. */
+    public boolean withstood() {
+        return comparison == WithstoodFaults.Result.WITHSTOOD;
+    }
+
+    /** This result after a comparison with other variants. */
+    public Judged compared(WithstoodFaults.Result result) {
         return new Judged(
                 variant,
                 run,
@@ -294,7 +299,7 @@ public record Judged(
                 odds,
                 needs,
                 selected,
-                true);
+                result);
     }
 
     /** The finding that terminal, page and slides show. */
@@ -321,7 +326,7 @@ public record Judged(
                 odds,
                 found,
                 selected,
-                withstood);
+                comparison);
     }
 
     /**
@@ -497,7 +502,7 @@ public record Judged(
      * real test.
      */
     public List<String> vacuity() {
-        Stream<String> faults = undisturbed()
+        Stream<String> faults = isUnchallenged()
                 ? Stream.of(
                         allIdle()
                                 ? "no fault touched anything ("
@@ -583,8 +588,12 @@ public record Judged(
         return verdicts;
     }
 
-    /** The faults without effect, as far as that may surprise, if others had one; empty for none. */
+    /** The faults without effect, as far as that may surprise, if others had one or a variant did not run; empty for none. */
     public String inVain() {
+        if (comparison == WithstoodFaults.Result.OPEN) {
+            return "the faults changed nothing in this variant ("
+                    + new IdleFaults(run, variant.setup()).all() + ")";
+        }
         return allIdle() ? "" : new IdleFaults(run, variant.setup()).surprising();
     }
 
@@ -593,14 +602,24 @@ public record Judged(
         return met.met()
                 && (untested(met.expectation())
                         || (met.expectation().demand() instanceof Expectation.Holds
-                                && undisturbed()));
+                                && isUnchallenged()));
     }
 
     /** Whether no fault had an effect although there should have been some. */
     public boolean undisturbed() {
         Drawn drawn = variant.drawn();
         boolean idleNemesis = !drawn.isNothing() && run.faults().isEmpty();
-        return (allIdle() && !withstood) || idleNemesis;
+        return (allIdle() && !withstood()) || idleNemesis;
+    }
+
+    /** Without the other variants, faults that had no effect may also have been withstood. */
+    private boolean isUnchallenged() {
+        return undisturbed() && comparison != WithstoodFaults.Result.OPEN;
+    }
+
+    /** Whether the run is known to be a real test. */
+    public boolean isRealTest() {
+        return !undisturbed() && vacuity().isEmpty();
     }
 
     /** Whether there are faults, and each had no effect or never struck. */

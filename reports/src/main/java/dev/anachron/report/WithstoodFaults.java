@@ -6,35 +6,76 @@ import java.util.List;
 
 /** Finds the variants in which faults had no effect because of the design: the same faults harmed another variant. */
 public final class WithstoodFaults {
+    /** What a sweep keeps of a run whose result is {@link Result#OPEN}. */
+    public static final Warning WARNING = new Warning(
+            "The faults changed nothing. Run all variants to see whether they harm another.",
+            false);
+
     private WithstoodFaults() {}
 
-    /** The variants of one scenario and seed, with those marked that withstood their faults. */
-    public static List<Judged> mark(List<Judged> variants) {
+    /** What the other variants show about faults that struck and had no effect. */
+    public enum Result {
+        /** There are no such faults, or they harmed no variant. */
+        NONE,
+        /** They harmed another variant. */
+        WITHSTOOD,
+        /** A variant that they may harm did not run. */
+        OPEN
+    }
+
+    /** What the comparison needs of a run. A sweep keeps it after it has closed the trace. */
+    public record Seen(
+            Setup setup,
+            int faults,
+            boolean hadEffect,
+            boolean hadTargets,
+            List<Harm> harms,
+            boolean outage) {
+        public static Seen of(Judged judged) {
+            return new Seen(
+                    judged.variant().setup(),
+                    judged.run().faults().size(),
+                    !judged.run().vacuous(),
+                    judged.run().faults().stream()
+                            .allMatch(fault -> fault.nobody().isEmpty()),
+                    Harm.of(judged),
+                    LongestOutage.isNotable(judged));
+        }
+
+        /** @param partial whether some variants did not run */
+        public Result among(List<Seen> all, boolean partial) {
+            // A fault that found no target tested nothing.
+            if (hadEffect || !hadTargets) {
+                return Result.NONE;
+            } else if (all.stream().anyMatch(this::wasSparedUnlike)) {
+                return Result.WITHSTOOD;
+            }
+            return partial ? Result.OPEN : Result.NONE;
+        }
+
+        private boolean wasSparedUnlike(Seen other) {
+            // With other steps or less time, the faults may simply have missed the requests.
+            return setup.faults().equals(other.setup.faults())
+                    && setup.script().equals(other.setup.script())
+                    && setup.durationNanos() == other.setup.durationNanos()
+                    && other.faults == faults
+                    && other.hadEffect
+                    && (!harms.containsAll(other.harms) || (other.outage && !outage));
+        }
+    }
+
+    /**
+     * The variants of one scenario and seed, with those marked that withstood their faults or may have.
+     *
+     * @param selected whether a command chose them from the scenario's variants
+     */
+    public static List<Judged> mark(List<Judged> variants, boolean selected) {
+        if (variants.stream().noneMatch(one -> one.run().vacuous())) {
+            return variants;
+        }
+        List<Seen> all = variants.stream().map(Seen::of).toList();
         return variants.stream()
-                .map(one -> struckInVain(one)
-                                && variants.stream().anyMatch(other -> wasHarmed(other, one))
-                        ? one.withstanding()
-                        : one)
+                .map(one -> one.compared(Seen.of(one).among(all, selected)))
                 .toList();
-    }
-
-    /** A fault that found no target tested nothing. */
-    private static boolean struckInVain(Judged judged) {
-        return judged.run().vacuous()
-                && judged.run().faults().stream()
-                        .allMatch(fault -> fault.nobody().isEmpty());
-    }
-
-    private static boolean wasHarmed(Judged other, Judged spared) {
-        Setup own = spared.variant().setup();
-        Setup its = other.variant().setup();
-        // With other steps or less time, the faults may simply have missed the requests.
-        return own.faults().equals(its.faults())
-                && own.script().equals(its.script())
-                && own.durationNanos() == its.durationNanos()
-                && other.run().faults().size() == spared.run().faults().size()
-                && !other.run().vacuous()
-                && (!Harm.of(spared).containsAll(Harm.of(other))
-                        || (LongestOutage.isNotable(other) && !LongestOutage.isNotable(spared)));
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.sweep;
 
 import dev.anachron.base.Digits;
 import dev.anachron.report.Warning;
+import dev.anachron.report.WithstoodFaults;
 
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The summary of a run in a sweep: a line of {@code sweep.jsonl}.
@@ -65,6 +67,26 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
             measures.forEach((name, number) -> written.put(name, asWritten(number)));
             measures = Collections.unmodifiableSortedMap(written);
             unmet = List.copyOf(unmet);
+        }
+
+        /** This run after a comparison with other variants, which may excuse faults without an effect. */
+        public Ran compared(WithstoodFaults.Result result) {
+            return new Ran(
+                    traceHash,
+                    events,
+                    vacuous && result != WithstoodFaults.Result.WITHSTOOD,
+                    violated,
+                    undecided,
+                    measures,
+                    unmet,
+                    held,
+                    latencies,
+                    result == WithstoodFaults.Result.OPEN
+                            ? Stream.concat(caveats.stream(), Stream.of(WithstoodFaults.WARNING))
+                                    .toList()
+                            : caveats,
+                    marks,
+                    table);
         }
 
         /**

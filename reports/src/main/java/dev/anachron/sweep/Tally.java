@@ -8,6 +8,7 @@ import dev.anachron.report.Doubt;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.report.Warning;
+import dev.anachron.report.WithstoodFaults;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
@@ -49,6 +50,9 @@ public final class Tally {
     private final Set<String> clients = new LinkedHashSet<>();
     private final Map<String, Moments> ofTable = new TreeMap<>();
     private long overloaded;
+    /** The runs whose faults had no effect, while a variant that they may harm did not run. */
+    private long uncompared;
+
     private long runs;
     private long ended;
     /** The runs that broke nothing and left a promise undecided, if the cell names none that matters. */
@@ -134,6 +138,7 @@ public final class Tally {
             }
             if (ran.vacuous()) {
                 vacuous.add(run);
+                uncompared += ran.caveats().contains(WithstoodFaults.WARNING) ? 1 : 0;
             }
         } else if (run.ending() instanceof Failed failure) {
             named(failed, failure.how().text()).add(run);
@@ -323,7 +328,14 @@ public final class Tally {
 
     /** Why the runs that finished prove too little; empty if they were a real test. */
     public List<Doubt> doubts() {
-        return Doubt.of(ended, inconclusive, ended - vacuous.count());
+        return uncompared > 0 && vacuous.count() == ended
+                ? List.of(new Doubt.NoEffect())
+                : Doubt.of(ended, inconclusive, ended - vacuous.count());
+    }
+
+    /** The number of runs that are known to have tested little. */
+    public long littleTested() {
+        return vacuous.count() - uncompared;
     }
 
     /** The outcome of all runs. One that did not finish counts as a failure. */

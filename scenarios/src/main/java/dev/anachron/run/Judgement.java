@@ -87,7 +87,12 @@ public final class Judgement {
 
     /** Judges each run with the whole catalogue. */
     public static List<Judged> check(List<Simulated> runs) {
-        return WithstoodFaults.mark(runs.parallelStream().map(WHOLE::judge).toList());
+        return check(runs, false);
+    }
+
+    /** @param selected whether a command chose these runs from the scenario's variants */
+    static List<Judged> check(List<Simulated> runs, boolean selected) {
+        return WithstoodFaults.mark(runs.parallelStream().map(WHOLE::judge).toList(), selected);
     }
 
     /** Judges a run with the whole catalogue, but leaves a promise undecided if its search needs more than these steps. */

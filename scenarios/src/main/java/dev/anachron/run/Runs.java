@@ -99,7 +99,7 @@ public final class Runs {
             Maker made) {
         progress.judges();
         try {
-            List<Judged> checked = Judgement.check(probed(simulated));
+            List<Judged> checked = Judgement.check(probed(simulated), made.selectsVariants());
             RunSummary summary = RunSummary.of(scenario, checked);
             progress.blames();
             List<Judged> judged = summary.applyTo(checked).parallelStream()
@@ -224,6 +224,10 @@ public final class Runs {
         /** The command of this origin selects no variants and has no jars. */
         public Maker(String version, String command) {
             this(version, command, command, List.of());
+        }
+
+        boolean selectsVariants() {
+            return !command.equals(commandOfAll);
         }
     }
 }

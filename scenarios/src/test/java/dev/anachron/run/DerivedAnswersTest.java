@@ -42,7 +42,7 @@ class DerivedAnswersTest {
                 "about=latency.write.p50",
                 "variants.sync={ cluster.settings.replication: sync }"));
 
-        assertThat(page.answer()).startsWith("In ‘sync’, ");
+        assertThat(page.answer()).startsWith("In ‘sync’ (replication: sync), ");
         assertThat(page.shown().row().name()).isEqualTo("sync");
     }
 

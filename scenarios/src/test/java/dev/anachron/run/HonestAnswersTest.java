@@ -44,7 +44,7 @@ class HonestAnswersTest {
             sentinel-split     | 27 acknowledged writes were lost.
             read-committed-bank | The total rose by 29.
             election-cut       | Two clients believed that they led. c2 took over at 2.939 s, and c1 heard only at 5.037 s that its session had ended.
-            wall-clock-lease   | In ‘base’, two clients acted as holders of one lock.
+            wall-clock-lease   | In ‘base’ (clock: wall), two clients acted as holders of one lock.
             variant-after-noun | Readers got 0 old values.
             """)
     void theAnswerIsWhatHappened(String name, String answer) throws Exception {

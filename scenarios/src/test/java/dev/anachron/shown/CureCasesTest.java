@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.VariantHeadline;
+import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
@@ -19,9 +20,12 @@ import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -123,6 +127,35 @@ class CureCasesTest {
         assertThat(cure.vacuity()).isEmpty();
         assertThat(cure.expectations()).noneMatch(cure::idle);
         assertThat(VariantHeadline.ofCard(cure, report).good()).isTrue();
+    }
+
+    @Test
+    void aSweepSeesThatACureWithstoodItsFault(@TempDir Path out) {
+        Ran all = command("sweep", out, "--seeds", "1..2");
+        assertThat(all.unwrapped()).doesNotContain("little was tested", "undecided");
+        assertThat(all.code()).isZero();
+        assertThat(command("sweep", out, "--seeds", "1..2", "--set", "faults.1.clock.jump=1ms")
+                        .unwrapped())
+                .contains("cure: undecided: no run was a real test");
+    }
+
+    @Test
+    void withoutTheFailureOnlyTheLackOfAnEffectIsKnown(@TempDir Path out) {
+        Ran swept = command("sweep", out.resolve("sweep"), "--seeds", "1..2", "--variant", "cure");
+        assertThat(swept.code()).isEqualTo(3);
+        for (Ran ran : List.of(
+                swept, command("run", out.resolve("run"), "--no-report", "--variant", "cure"))) {
+            assertThat(ran.unwrapped().replace("cure-called-vacuous", ""))
+                    .contains("the faults changed nothing in this variant")
+                    .doesNotContain("vacuous", "little was tested", "real test");
+        }
+    }
+
+    private static Ran command(String name, Path out, String... options) {
+        String file = Shown.FOLDER.resolve("cure-called-vacuous.yaml").toString();
+        return Ran.of(
+                Stream.concat(Stream.of(name, file, "--out", out.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @Test

@@ -28,7 +28,7 @@ class ShownCasesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             read-ends-outage         | longest outage 8.0 s (writes)                       | The longest outage took 1
             step-outage              | got no answer for 400 ms                            | longest outage 1.0 s
-            story-of-another-variant | In ‘cured’, no read was stale                       | In ‘base’, 34
+            story-of-another-variant | In ‘cured’ (reads: read-index), no read was stale   | In ‘base’ (reads: local), 34
             twenty-one-faults        | 'leader' in the crash matched none                  | Exception
             backwards                | reads went back in time                             | No read went back
             idle-advice              | omar asked n3 at 2.100 s, but n1 answered           | routing: roaming

@@ -55,9 +55,9 @@ class SummaryCasesTest {
         alphabetical-violation | Violated: durability
         deaf-follower          | Availability 50[\\d.]* %.* leader changes 14
         deaf-remedies          | base 70.. % .* pre-vote 100 % .* check-quorum 96.. %
-        consul-labels          | In ‘both’, .* had been paused and was cut off
+        consul-labels          | In ‘both’ \\(reader: consistency leader\\), .* had been paused and was cut off
         sync-is-called-leader  | held in this run base .* sync 0 - linearizability In all
-        late-hand-over         | TimeoutNow.* after it had told another node to take over. $
+        late-hand-over         | TimeoutNow.* after it had told another node to take over. No acknowledged write was lost; an outage took 904 ms. $
         script-outage          | b read x n. answered 1
         levels                 | strong: reads .* 0 % bounded: reads .* ms eventual: reads .* 3.. s
         retries-before-timer   | took 400 ms for c1's retry timer, 3[\\d.]+ ms for n1's timer

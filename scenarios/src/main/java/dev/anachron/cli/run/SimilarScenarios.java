@@ -4,18 +4,18 @@ import dev.anachron.check.Verdict;
 import dev.anachron.library.Library;
 import dev.anachron.load.Heading;
 import dev.anachron.report.Judged;
+import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
+import dev.anachron.report.SetUpLine;
+import dev.anachron.scenario.SetupValue;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Points to the catalogue if a failure and its cure both hold, since a scenario there may show how to provoke the failure. */
 final class SimilarScenarios {
-    private static final int WORDS_AT_MOST = 3;
-
     private SimilarScenarios() {}
 
     static Optional<String> hint(Report report) {
@@ -26,37 +26,64 @@ final class SimilarScenarios {
             return Optional.empty();
         }
         List<Heading> catalogue = new Library().headings();
-        return Optional.of("No variant broke a promise. For built-in examples, type:"
+        return Optional.of(defaults(runs.get(0), runs.get(1))
+                        + "No variant broke a promise. For built-in examples, type:"
                         + System.lineSeparator() + "  anachron list"
-                        + tags(report, catalogue))
+                        + words(runs, catalogue))
                 .filter(hint -> catalogue.stream()
                         .noneMatch(one -> one.name().equals(report.scenario().name())));
     }
 
-    /** An author who names a subject or an expectation has a result to read. */
+    /** An author who names a subject or an expectation has a result to read, and a notable outage is a result, too. */
     private static boolean showsNothing(Judged judged) {
         return judged.expectations().isEmpty()
                 && judged.variant().setup().measuring().about().isEmpty()
+                && !LongestOutage.isNotable(judged)
+                && LongestOutage.ofWrites(judged).isEmpty()
                 && judged.verdicts().values().stream()
                         .noneMatch(verdict -> verdict.status() == Verdict.Status.INVALID);
     }
 
-    /** The tags in the question; else those in the changes of a variant, or else the protocol. Each follows a space. */
-    private static String tags(Report report, List<Heading> catalogue) {
-        List<String> tags =
-                catalogue.stream().flatMap(one -> one.tags().stream()).toList();
-        return Stream.of(
-                        report.scenario().question(),
-                        String.join(" ", report.variants().get(1).variant().changes()),
-                        report.main().variant().setup().cluster().protocol().name())
-                .map(text -> Stream.of(text.toLowerCase(Locale.ROOT).split("[^a-z0-9-]+", -1))
-                        .filter(tags::contains)
-                        .distinct()
-                        .limit(WORDS_AT_MOST)
-                        .map(word -> " " + word)
-                        .collect(Collectors.joining()))
-                .filter(words -> !words.isEmpty())
+    /** The defaults that matter only in the first variant: one of them may have prevented the failure. */
+    private static String defaults(Judged first, Judged second) {
+        List<SetupValue> own = first.variant().values().stream()
+                .filter(value -> value.rank() == SetupValue.Rank.DEFAULT
+                        && value.party().isEmpty()
+                        && second.variant().values().stream().noneMatch(value::isLike))
+                .toList();
+        return own.isEmpty() || !protocol(first).equals(protocol(second))
+                ? ""
+                : "These defaults matter only in ‘" + first.variant().name() + "’:"
+                        + own.stream()
+                                .map(one -> System.lineSeparator() + "  " + one.key() + ": "
+                                        + one.value())
+                                .collect(Collectors.joining())
+                        + System.lineSeparator();
+    }
+
+    /** A setting in which the variants differ, if it is a tag of this protocol's scenarios; else the protocol, and an outage. */
+    private static String words(List<Judged> runs, List<Heading> catalogue) {
+        String protocol = protocol(runs.get(0));
+        List<String> tags = catalogue.stream()
+                .filter(one -> one.tags().contains(protocol))
+                .flatMap(one -> one.tags().stream())
+                .toList();
+        boolean outage = runs.stream().anyMatch(one -> LongestOutage.of(one).isPresent());
+        boolean oneProtocol = runs.stream().allMatch(one -> protocol(one).equals(protocol));
+        return runs.stream()
+                .filter(one -> oneProtocol)
+                .flatMap(one -> SetUpLine.of(one, runs).own().values().stream())
+                .flatMap(value -> Stream.of(value.value(), value.key()))
+                .filter(tags::contains)
                 .findFirst()
-                .orElse("");
+                .map(Stream::of)
+                .orElseGet(() -> outage ? Stream.of(protocol, "availability") : Stream.of(protocol))
+                .filter(tags::contains)
+                .map(word -> " " + word)
+                .collect(Collectors.joining());
+    }
+
+    private static String protocol(Judged judged) {
+        return judged.variant().setup().cluster().protocol().name();
     }
 }

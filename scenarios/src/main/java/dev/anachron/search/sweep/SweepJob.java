@@ -11,8 +11,9 @@ import java.util.List;
  *
  * @param choices for each combination of the grid, the scenario's YAML, which needs no other files
  * @param limits the limits of each run
+ * @param partial whether some variants of the scenario do not run, which the YAML no longer shows
  */
-public record SweepJob(List<String> choices, RunLimits limits)
+public record SweepJob(List<String> choices, RunLimits limits, boolean partial)
         implements Tasks.Errand<Task, List<Ending>> {
     public SweepJob {
         choices = List.copyOf(choices);

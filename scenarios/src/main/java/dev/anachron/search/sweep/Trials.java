@@ -25,6 +25,8 @@ import dev.anachron.report.LoadNotices;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Warning;
 import dev.anachron.report.Warnings;
+import dev.anachron.report.WithstoodFaults;
+import dev.anachron.report.WithstoodFaults.Seen;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
@@ -48,7 +50,6 @@ import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.sweep.RunMarks;
 import dev.anachron.sweep.TableNumbers;
 import dev.anachron.trace.InsightEvents;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,6 +62,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Executes the runs of a sweep one by one. Several threads may use it. */
 public final class Trials implements Tasks<Task, List<Ending>> {
@@ -70,6 +72,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private final List<Map<String, EditableScenario>> drafts;
 
     private final RunLimits limits;
+
+    /** Whether the command chose the variants, so that others may be missing. */
+    private final boolean partial;
 
     /** The measures of the curves, which a run need not have. */
     private final List<Measure> asked;
@@ -83,10 +88,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
-    private Trials(List<Loaded> choices, RunLimits limits) {
+    private Trials(List<Loaded> choices, RunLimits limits, boolean partial) {
         this.choices = List.copyOf(choices);
         this.drafts = choices.stream().map(Trials::drafts).toList();
         this.limits = limits;
+        this.partial = partial;
         SweepSection section = section(choices.get(0));
         this.clients = SelectedMeasure.clientsOf(section.about());
         this.pooling = Pooling.of(setups());
@@ -114,17 +120,20 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         }
         return choices.stream().anyMatch(one -> OwnProtocols.changeFor(one.scenario()))
                 ? of(loader, grid, only, limits)
-                : new Trials(choices, limits);
+                : new Trials(choices, limits, !only.isEmpty());
     }
 
     /** The runs of an errand. */
     static Trials of(SweepJob errand) {
-        return new Trials(errand.choices().stream().map(Trials::again).toList(), errand.limits());
+        return new Trials(
+                errand.choices().stream().map(Trials::again).toList(),
+                errand.limits(),
+                errand.partial());
     }
 
     @Override
     public SweepJob errand() {
-        return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits);
+        return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits, partial);
     }
 
     private static SweepSection section(Loaded loaded) {
@@ -186,9 +195,32 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** Runs every variant in order. */
     @Override
     public List<Ending> result(Task task) {
-        return choices.get(task.choice()).scenario().variants().stream()
-                .map(variant -> ending(drawn(variant, task), task.seed()))
+        List<Variant> variants = choices.get(task.choice()).scenario().variants();
+        List<Trial> trials = variants.stream()
+                .map(variant ->
+                        trial(drawn(variant, task), task.seed(), partial || variants.size() > 1))
                 .toList();
+        List<Seen> all =
+                trials.stream().flatMap(one -> Stream.ofNullable(one.seen())).toList();
+        return trials.stream().map(one -> one.among(all, partial)).toList();
+    }
+
+    /**
+     * A run before its comparison with the other variants.
+     *
+     * @param seen null if there is nothing to compare
+     * @param excusable whether nothing but faults without an effect keeps it from being a real test
+     */
+    private record Trial(Ending ending, @Nullable Seen seen, boolean excusable) {
+        Trial(Ending ending) {
+            this(ending, null, false);
+        }
+
+        Ending among(List<Seen> all, boolean partial) {
+            return excusable && seen != null && ending instanceof Ran ran
+                    ? ran.compared(seen.among(all, partial))
+                    : ending;
+        }
     }
 
     @Override
@@ -232,7 +264,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         }
     }
 
-    private Ending ending(Variant variant, long seed) {
+    private Trial trial(Variant variant, long seed, boolean compared) {
         try (TraceStores stores = TraceStores.temporary()) {
             // All events are kept only if a checker reads them; most checkers need a fifth.
             RunResult result = new BoundedRun(
@@ -242,19 +274,22 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                                     ? Recording.whole(stores)
                                     : Recording.onDemand(stores));
             if (result instanceof RunResult.OutOfBudget over && over.limit() != null) {
-                return exceeded(over.limit());
+                return new Trial(exceeded(over.limit()));
             } else if (result instanceof RunResult.Failed failed && failed.thrown() != null) {
-                return new Failed(How.CRASHED, failed.thrown().toString());
+                return new Trial(new Failed(How.CRASHED, failed.thrown().toString()));
             }
             Judged judged = Objects.requireNonNull(result.judged());
-            Ran ran = ran(judged);
+            Trial trial = new Trial(
+                    ran(judged),
+                    compared && !judged.run().faults().isEmpty() ? Seen.of(judged) : null,
+                    isRealTest(judged.compared(WithstoodFaults.Result.WITHSTOOD)));
             if (judged.run().trace().events() instanceof InsightEvents insights
                     && insights.wasTooLittle()) {
                 readThrough.add(variant.name());
             }
-            return ran;
+            return trial;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            return new Failed(How.CRASHED, e.toString());
+            return new Trial(new Failed(How.CRASHED, e.toString()));
         }
     }
 
@@ -262,6 +297,10 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         return new Failed(
                 limit == RunLimits.Kind.EVENTS ? How.OUT_OF_BUDGET : How.HUNG,
                 limits.exceeded(limit));
+    }
+
+    private static boolean isRealTest(Judged judged) {
+        return judged.isRealTest() && !isIdle(judged);
     }
 
     /** A run without a successful operation tests nothing, unless its scenario is about that outage. */
@@ -311,7 +350,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         return new Ran(
                 judged.run().trace().hash(),
                 judged.run().events(),
-                !judged.vacuity().isEmpty() || isIdle(judged),
+                !isRealTest(judged),
                 with(judged, Verdict.Status.INVALID),
                 with(judged, Verdict.Status.UNKNOWN),
                 measures,
