@@ -27,6 +27,7 @@ import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Subjects;
+import dev.anachron.report.WithstoodFaults;
 import dev.anachron.scenario.Drawn;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,10 @@ public final class ResultJson {
         return node;
     }
 
-    private static JsonObject variant(Judged judged, RunSummary summary) {
+    private static JsonObject variant(Judged compared, RunSummary summary) {
+        // A script must not take a run for a real test while that is unknown.
+        Judged judged =
+                compared.withstood() ? compared : compared.compared(WithstoodFaults.Result.NONE);
         Run run = judged.run();
         JsonObject node = new JsonObject();
         node.put("name", judged.variant().name());

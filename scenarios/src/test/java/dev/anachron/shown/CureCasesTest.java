@@ -146,7 +146,7 @@ class CureCasesTest {
     }
 
     @Test
-    void withoutTheFailureOnlyTheLackOfAnEffectIsKnown(@TempDir Path out) {
+    void withoutTheFailureOnlyTheLackOfAnEffectIsKnown(@TempDir Path out) throws Exception {
         Ran swept = command("sweep", out.resolve("sweep"), "--seeds", "1..2", "--variant", "cure");
         assertThat(swept.code()).isEqualTo(3);
         for (Ran ran : List.of(
@@ -155,6 +155,8 @@ class CureCasesTest {
                     .contains("the faults changed nothing in this variant")
                     .doesNotContain("vacuous", "little was tested", "real test");
         }
+        assertThat(Files.readString(out.resolve("run/result.json")))
+                .containsPattern("\"vacuous\" ?: true");
     }
 
     private static Ran command(String name, Path out, String... options) {

@@ -74,9 +74,9 @@ class GrowingCounterTest {
     private static boolean possible(
             List<Operation> operations, Function<Dependencies, List<Serialization>> model) {
         return model.apply(built(operations)).stream()
-                .allMatch(row ->
-                        new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE)).run(100_000)
-                                == SearchResult.FITS);
+                .allMatch(row -> new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE))
+                                .run(100_000)
+                        == SearchResult.FITS);
     }
 
     private static List<Operation> named(Serialization row, Verdict verdict) {

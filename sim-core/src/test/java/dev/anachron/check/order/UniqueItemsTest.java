@@ -80,7 +80,8 @@ class UniqueItemsTest {
         add(operations, 1, new Command.Insert("x", Value.of(3)), Value.NIL);
         add(operations, 1, new Command.Read("x"), Value.Items.of(List.of(one, Value.of(3))));
         Verdict refuted = Objects.requireNonNull(Objects.requireNonNull(UniqueItems.of(
-                        Serialization.ofAll(built(operations)).get(0), new WorkBudget(UniqueItems.WORK)))
+                        Serialization.ofAll(built(operations)).get(0),
+                        new WorkBudget(UniqueItems.WORK)))
                 .refuted());
         assertThat(refuted.reason())
                 .isEqualTo("c1 read x → { 1 3 }: no order of the changes gives that.");
@@ -89,9 +90,9 @@ class UniqueItemsTest {
 
     private static boolean possible(List<Operation> operations, int model) {
         return MODELS.get(model).apply(built(operations)).stream()
-                .allMatch(row ->
-                        new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE)).run(100_000)
-                                == SearchResult.FITS);
+                .allMatch(row -> new SerializationSearch(row, false, new WorkBudget(Long.MAX_VALUE))
+                                .run(100_000)
+                        == SearchResult.FITS);
     }
 
     private static List<Operation> named(List<Operation> operations, Verdict verdict) {

@@ -29,7 +29,8 @@ class WorkBudgetTest {
                     Value.NIL);
         }
         add(4, new Command.Read("x"), new Value.Text("other"));
-        SerializationSearch search = new SerializationSearch(all(), false, new WorkBudget(1_000_000));
+        SerializationSearch search =
+                new SerializationSearch(all(), false, new WorkBudget(1_000_000));
 
         assertThat(search.run(5_000)).isEqualTo(SearchResult.OPEN);
         assertThat(search.steps()).isLessThan(1_000);
