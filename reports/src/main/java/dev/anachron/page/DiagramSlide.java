@@ -1,115 +1,184 @@
 package dev.anachron.page;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
-import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Style.Paint;
-import dev.anachron.picture.model.Text;
 import dev.anachron.picture.model.TextStyle;
-import dev.anachron.picture.view.Slide;
+import dev.anachron.picture.view.ValueColours;
 import dev.anachron.picture.view.messages.DiagramPicture;
+import dev.anachron.picture.view.messages.DiagramRow;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
-
+import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.scenario.SetupValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.anachron.picture.model.Style.Paint;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.Slide;
+import dev.anachron.report.Report;
 
 /** Lays out a slide with one space-time diagram, or with two side by side. */
-final class DiagramSlide {
+public final class DiagramSlide {
     private static final double WIDTH = 1000;
     private static final double SEVERAL_WIDTH = 1140;
-    private static final double GAP = 36;
-    private static final double LEGEND = 20;
+    private static final int LARGEST_POINTS = 18;
+    private static final TextStyle SETTINGS = TextStyle.plain(19, true);
     private static final Style.Classes CLASSES = new Style.Classes("diagram");
 
-    private DiagramSlide() {}
+    /** The arrows show whom a client asks, and how long a message took. */
+    private static final List<String> DRAWN_SETTINGS = List.of("sees", "regions", "between");
 
-    static Slide of(Report report, String title, List<DiagramPicture> pictures) {
-        List<Judged> variants = pictures.stream().map(DiagramPicture::judged).toList();
-        String source = MessageSlides.source(report, variants);
+    private final Report report;
+    private final List<DiagramPicture> pictures;
+    private final List<Judged> variants;
+    private final Wishes wishes;
+    private final List<HalfHeading> headings = new ArrayList<>();
+
+    /**
+     * What the author asks for.
+     *
+     * @param headings the texts in place of the outcomes; empty for none
+     * @param steps for each step, the moment up to which each diagram is drawn
+     */
+    record Wishes(String title, List<String> headings, boolean bare, List<List<Long>> steps) {
+        static Wishes of(String title) {
+            return new Wishes(title, List.of(), false, List.of());
+        }
+    }
+
+    DiagramSlide(Report report, List<DiagramPicture> pictures, Wishes wishes) {
+        this.report = report;
+        this.pictures = pictures;
+        this.variants = pictures.stream().map(DiagramPicture::judged).toList();
+        this.wishes = wishes;
+        for (int i = 0; i < 2 && variants.size() == 2; i++) {
+            HalfHeading own = HalfHeading.of(report, variants.get(i), variants.get(1 - i));
+            String outcome = wishes.bare ? "" : own.outcome();
+            headings.add(new HalfHeading(
+                    own.settings(),
+                    wishes.headings.isEmpty() ? outcome : wishes.headings.get(i),
+                    own.wrong()));
+        }
+    }
+
+    /** The footnotes that a bare picture of these diagrams lacks, and what it leaves out. */
+    public static List<String> footnotes(List<MessageDiagram> diagrams) {
+        List<DiagramPicture> pictures = diagrams.stream().map(DiagramPicture::new).toList();
+        DiagramRow row = new DiagramRow(pictures, new ValueColours(List.of()), any -> true, false);
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < diagrams.size(); i++) {
+            String where = diagrams.size() > 1 ? " in ‘" + diagrams.get(i).judged().variant().name() + "’" : "";
+            row.footnotes().get(i).forEach(text -> lines.add("Footnote" + where + ": " + text));
+        }
+        lines.add("Legend: " + row.legend());
+        return lines;
+    }
+
+    /** For each lane, the values that it shows in turn. */
+    Stream<List<String>> values() {
+        return pictures.stream().flatMap(one -> one.values().stream());
+    }
+
+    /** The whole slide, and then its steps. */
+    List<Slide> slides(ValueColours colours) {
+        // Beside a failure, a lesser error of the cure is named, but not in the failure's colour.
+        boolean contrasted = headings.stream().anyMatch(HalfHeading::wrong);
+        DiagramRow row = new DiagramRow(
+                pictures,
+                colours,
+                one -> !contrasted || headings.get(variants.indexOf(one)).wrong(),
+                !wishes.bare);
         double width = pictures.size() == 1 ? WIDTH : SEVERAL_WIDTH;
-        // The arrows show whom a client asks, and how long a message took.
-        SetUpLine whole = MessageSlides.setUp(report, variants);
-        SetUpLine setUp = new SetUpLine(
-                "",
-                whole.values().stream()
-                        .filter(one -> !List.of("sees", "regions", "between").contains(one.key()))
-                        .filter(one -> one.party().isEmpty() || pictures.get(0).shows(one.party()))
-                        .toList(),
-                whole.differing());
-        double room = new Slide(title, setUp, "", Drawing.NONE, source).room(width);
-        Drawing drawing = pictures.size() == 1
-                ? pictures.get(0).draw(CLASSES, width, room)
-                : beside(report, pictures, room);
-        return new Slide(title, setUp, "", drawing, source);
+        double each = row.widthOfEach(width);
+        double room = Math.min(
+                slide(true, Drawing.NONE).room(width),
+                slide(wishes.steps.isEmpty(), Drawing.NONE).room(width));
+        double top = writeHeadings(new Canvas(), each, true);
+        double foot = row.writeFoot(new Canvas(), width, 0);
+        Box body = new Box(0, top, each, Math.max(row.leastHeight(), room - top - foot));
+        double perPoint = 1 / (DiagramRow.TYPE * slide(true, Drawing.NONE).points(width));
+        double scale = row.scale(
+                body, IntStream.rangeClosed(1, LARGEST_POINTS).mapToObj(size -> size * perPoint).toList());
+        List<Slide> slides = new ArrayList<>();
+        for (int step = -1; step < wishes.steps.size(); step++) {
+            boolean whole = step < 0;
+            Canvas frame = new Canvas();
+            writeHeadings(frame, each, whole);
+            row.writeFoot(whole ? frame : new Canvas(), width, body.bottom());
+            if (pictures.size() > 1) {
+                frame.line(
+                        new Paint(Role.FAINT, Pen.THIN),
+                        new Segment(width / 2, 0, width / 2, body.bottom()));
+            }
+            // The lower of title and question is filled up, so that the diagram keeps its place.
+            double spare = slide(whole, Drawing.NONE).room(width) - room;
+            Drawing drawing = frame.drawing(
+                    CLASSES,
+                    width,
+                    body.bottom() + foot + spare,
+                    whole ? wishes.title : "",
+                    whole ? description() : "A space-time diagram up to an open request.");
+            for (int i = 0; i < pictures.size(); i++) {
+                long untilNanos = whole ? SimTime.NEVER : wishes.steps.get(step).get(i);
+                drawing = drawing.under(Marks.moved(row.draw(i, body, scale, untilNanos), i * (each + DiagramRow.GAP), top));
+            }
+            slides.add(slide(whole, Marks.moved(drawing, 0, spare)));
+        }
+        return slides;
     }
 
-    /** Each diagram is headed by the settings in which it differs, and by its outcome. */
-    private static Drawing beside(Report report, List<DiagramPicture> pictures, double room) {
-        double width = (SEVERAL_WIDTH - GAP * (pictures.size() - 1)) / pictures.size();
-        Canvas canvas = new Canvas();
-        DiagramPicture.pair(pictures);
-        double top = 0;
-        for (int i = 0; i < pictures.size(); i++) {
-            Judged one = pictures.get(i).judged();
-            Judged other = pictures.get(i == 0 ? 1 : 0).judged();
-            HalfHeading heading = HalfHeading.of(report, one, other);
-            double x = i * (width + GAP);
-            double y = write(
-                    canvas, heading.settings(), TextStyle.plain(18, true), new Box(x, 0, width, 0));
-            TextStyle look = TextStyle.of(16, false, heading.wrong() ? Role.VIOLATION : Role.MARK);
-            top = Math.max(
-                    top, 8 + write(canvas, heading.outcome(), look, new Box(x, y, width, 0)));
-            pictures.get(i).follow(pictures.get(0));
-        }
-        double head = pictures.stream().mapToDouble(DiagramPicture::head).max().orElse(0);
-        double foot =
-                pictures.stream().mapToDouble(one -> one.foot(width)).max().orElse(0);
-        double body = pictures.stream()
-                .mapToDouble(DiagramPicture::leastBody)
-                .reduce(room - top - head - foot - LEGEND, Math::max);
-        double height = top + head + body + foot;
-        for (int i = 1; i < pictures.size(); i++) {
-            double x = i * (width + GAP) - GAP / 2;
-            canvas.line(new Paint(Role.FAINT, Pen.THIN), new Segment(x, 0, x, height));
-        }
-        String description = pictures.stream()
-                .map(one -> "In ‘" + one.judged().variant().name() + "’, " + one.description())
+    private String description() {
+        return pictures.stream()
+                .map(one -> (pictures.size() > 1 ? "In ‘" + one.judged().variant().name() + "’, " : "")
+                        + one.description())
                 .collect(Collectors.joining(" "));
-        canvas.text(
-                TextStyle.muted(13), Anchor.START, 0, height + 15, DiagramPicture.legend(pictures));
-        Drawing frame = canvas.drawing(CLASSES, SEVERAL_WIDTH, height + LEGEND, "", description);
-        List<Mark> marks = new ArrayList<>(frame.marks());
-        List<Text> texts = new ArrayList<>(frame.texts());
-        for (int i = 0; i < pictures.size(); i++) {
-            Drawing half = pictures.get(i).draw(CLASSES, width, head, body, foot);
-            for (Mark.Simple mark : Marks.simple(half.marks())) {
-                marks.add(Marks.moved(mark, i * (width + GAP), top));
-            }
-            for (Text text : half.texts()) {
-                texts.add(text.moved(i * (width + GAP), top));
-            }
-        }
-        return frame.with(marks, texts);
     }
 
-    /** Returns the lower end of the text. */
-    private static double write(Canvas canvas, String text, TextStyle look, Box from) {
-        double y = from.y();
-        for (String line : TextWidth.lines(text, look, from.width(), 3)) {
-            y += look.size() * 1.3;
-            canvas.text(look, Anchor.START, from.x(), y - 5, line);
+    /** The title or the name of a variant may be the answer, so a step has only the scenario's question. */
+    private Slide slide(boolean whole, Drawing drawing) {
+        SetUpLine all = MessageSlides.setUp(report, variants);
+        List<String> parties = pictures.stream()
+                .flatMap(one -> one.diagram().lanes().stream())
+                .map(NodeId::name)
+                .toList();
+        List<SetupValue> shown = all.values().stream()
+                .filter(one -> !DRAWN_SETTINGS.contains(one.key()) || all.differing().contains(one))
+                .filter(one -> one.party().isEmpty() || parties.contains(one.party()))
+                .toList();
+        return wishes.bare
+                ? Slide.bare(drawing)
+                : new Slide(
+                        whole ? wishes.title : report.scenario().question(),
+                        new SetUpLine("", shown, all.differing()),
+                        "",
+                        drawing,
+                        MessageSlides.source(report, whole ? variants : List.of()));
+    }
+
+    /** Each half is headed by the settings in which it differs, and by its outcome. Returns the lower end. */
+    private double writeHeadings(Canvas canvas, double each, boolean outcomes) {
+        double bottom = 0;
+        for (int i = 0; i < headings.size(); i++) {
+            HalfHeading heading = headings.get(i);
+            double x = i * (each + DiagramRow.GAP);
+            double y = DiagramRow.write(canvas, heading.settings(), SETTINGS, new Box(x, 0, each, 0));
+            TextStyle look = TextStyle.of(18, false, heading.wrong() ? Role.VIOLATION : Role.MARK);
+            y = DiagramRow.write(outcomes ? canvas : new Canvas(), heading.outcome(), look, new Box(x, y, each, 0));
+            bottom = Math.max(bottom, y + 6);
         }
-        return y;
+        return bottom;
     }
 }

@@ -106,7 +106,7 @@ public final class RenderedFiles {
                 .flatMap(folder -> names.stream()
                         .flatMap(name ->
                                 Stream.of("png", "svg").map(format -> path(folder, name, format))));
-        Stream<String> slides = SlideContent.FILES.stream()
+        Stream<String> slides = SlideContent.FILES_WITH_STEPS.stream()
                 .flatMap(name ->
                         Stream.of("png", "svg", "mmd").map(format -> path("", name, format)));
         return Stream.concat(charts, slides).toList();

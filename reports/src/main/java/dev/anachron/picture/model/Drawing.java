@@ -1,5 +1,7 @@
 package dev.anachron.picture.model;
 
+import java.util.stream.Stream;
+
 import java.util.List;
 
 /**
@@ -35,6 +37,19 @@ public record Drawing(
     public Drawing with(List<Mark> otherMarks, List<Text> otherTexts) {
         return new Drawing(
                 classes, width, height, title, description, otherMarks, otherTexts, omitted);
+    }
+
+    /** This drawing with the content of another on top. */
+    public Drawing under(Drawing other) {
+        return new Drawing(
+                classes,
+                width,
+                height,
+                title,
+                description,
+                Stream.concat(marks.stream(), other.marks.stream()).toList(),
+                Stream.concat(texts.stream(), other.texts.stream()).toList(),
+                Stream.concat(omitted.stream(), other.omitted.stream()).toList());
     }
 
     /** For a page, which has its own heading. */

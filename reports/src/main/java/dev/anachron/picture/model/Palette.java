@@ -30,6 +30,11 @@ public final class Palette {
             case EIGHTH -> 0x1AA7EC;
             case NINTH -> 0x8C510A;
             case TENTH -> 0x1F3FFF;
+            case FIRST_VALUE -> 0xC0EAD1;
+            case SECOND_VALUE -> 0xB89FDE;
+            case THIRD_VALUE -> 0xA8D5F3;
+            case FOURTH_VALUE -> 0xEBA3C5;
+            case FIFTH_VALUE -> 0xA6A858;
         };
     }
 
@@ -51,7 +56,7 @@ public final class Palette {
             case PAPER -> "paper";
             case PANEL -> "card";
             case GRID -> "line";
-            default -> "";
+            default -> Role.OF_VALUES.contains(role) ? role.text() : "";
         };
         return name.isEmpty() ? hex(role) : "var(--" + name + ", " + hex(role) + ")";
     }

@@ -49,7 +49,17 @@ public enum Role {
     /** Only for the terms of whole logs, of which a picture has more than a chart has lines. */
     EIGHTH,
     NINTH,
-    TENTH;
+    TENTH,
+    /** The backgrounds of values. */
+    FIRST_VALUE,
+    SECOND_VALUE,
+    THIRD_VALUE,
+    FOURTH_VALUE,
+    FIFTH_VALUE;
+
+    /** Any two of these differ in grey, too. */
+    public static final List<Role> OF_VALUES =
+            List.of(FIRST_VALUE, SECOND_VALUE, THIRD_VALUE, FOURTH_VALUE, FIFTH_VALUE);
 
     private static final List<Role> NUMBERED =
             List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH);

@@ -1,5 +1,9 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.page.DiagramSlide;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.view.messages.DiagramWords;
@@ -31,11 +35,27 @@ final class SlideLines {
             if (!json && slide.drawn() && !files.isEmpty()) {
                 terminal.out().println(slide.title() + ": " + String.join(", ", files));
                 slide.found().forEach(one -> terminal.out().println("  " + line(slide, one)));
+                remarks(slide, folder).forEach(line -> terminal.out().println("  " + line));
                 terminal.out().flush();
             }
             String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
             slide.notices().forEach(notice -> terminal.err().println(start + notice));
         }
+    }
+
+    /** The files of its steps, and the footnotes that a bare picture lacks. */
+    private static List<String> remarks(SlideContent slide, Path folder) {
+        List<String> lines = new ArrayList<>();
+        IntStream.rangeClosed(1, slide.steps().size())
+                .mapToObj(number -> SlideContent.step(slide.file(), number))
+                .flatMap(step -> Stream.of(step + ".png", step + ".svg"))
+                .filter(file -> Files.exists(folder.resolve("charts").resolve(file)))
+                .reduce((files, next) -> files + ", " + next)
+                .ifPresent(files -> lines.add("Show before it: " + files));
+        if (slide.bare() && !slide.diagrams().isEmpty()) {
+            lines.addAll(DiagramSlide.footnotes(slide.diagrams()));
+        }
+        return lines;
     }
 
     private static String line(SlideContent slide, SlideContent.Found found) {

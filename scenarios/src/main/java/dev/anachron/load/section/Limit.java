@@ -22,7 +22,7 @@ public enum Limit {
     CHOICES(12, "choices of a knob"),
     SLIDES(AimedSlide.MOST, "slides"),
     /** With more of these three, a slide is not legible. */
-    SLIDE_NAMES(16, "names in a slide's `arrows`"),
+    SLIDE_NAMES(AimedSlide.MOST_NAMES, "names in a slide's `arrows`"),
     SLIDE_MOMENTS(3, "moments in a slide's `state`"),
     SLIDE_VARIANTS(2, "variants on a slide"),
     /** More would hide what each fault does. */

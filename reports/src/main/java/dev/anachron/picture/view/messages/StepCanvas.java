@@ -1,0 +1,103 @@
+package dev.anachron.picture.view.messages;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.report.messages.Arrow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import dev.anachron.picture.model.Style.Paint;
+
+/** A canvas that shows a diagram up to a moment. What comes later keeps its room, so that nothing moves between steps. */
+final class StepCanvas {
+    /** A request that has just begun needs this width to be seen. */
+    private static final double BEGUN = 8;
+
+    final Canvas canvas = new Canvas();
+    final List<Box> bars = new ArrayList<>();
+    final List<Segment> arrows = new ArrayList<>();
+
+    private final long untilNanos;
+    private final double edge;
+
+    /** @param untilNanos {@link SimTime#NEVER} for the whole diagram, with its verdicts */
+    StepCanvas(DiagramGrid grid, long untilNanos) {
+        this.untilNanos = untilNanos;
+        this.edge = isWhole() ? grid.width : grid.x(untilNanos) + BEGUN;
+    }
+
+    boolean isWhole() {
+        return untilNanos == SimTime.NEVER;
+    }
+
+    boolean shows(long nanos) {
+        return nanos <= untilNanos;
+    }
+
+    /** The canvas for texts that appear at this moment. */
+    Canvas from(long nanos) {
+        canvas.show(text -> Optional.of(text).filter(any -> shows(nanos)));
+        return canvas;
+    }
+
+    /** Texts that can move avoid a bar. */
+    void bar(Paint paint, Box box, long fromNanos) {
+        if (shows(fromNanos)) {
+            canvas.box(paint, new Box(box.x(), box.y(), right(box) - box.x(), box.height()), "");
+        }
+        canvas.keepClear(box);
+        bars.add(box);
+    }
+
+    /** A line along a bar. */
+    void along(Paint paint, Box box, double y, long fromNanos) {
+        if (shows(fromNanos)) {
+            canvas.line(paint, Segment.level(box.x(), right(box), y));
+        }
+    }
+
+    private double right(Box box) {
+        return isWhole() ? box.right() : Math.max(box.x(), Math.min(box.right(), edge));
+    }
+
+    /** When an arrow's fate appears. A message is lost as it is sent, but the step that asks must not show that. */
+    static long fateNanos(Arrow arrow) {
+        return arrow.fate() == Arrow.Fate.UNDER_WAY
+                ? SimTime.NEVER
+                : Math.max(arrow.endNanos(), arrow.sentNanos() + 1);
+    }
+
+    /** Returns the tip of a message that is still under way in this step. */
+    Optional<Position> arrow(Arrow arrow, Segment line, Role colour) {
+        Position end = new Position(line.endX(), line.endY());
+        canvas.keepClear(line, false);
+        arrows.add(line);
+        if (arrow.fate() == Arrow.Fate.LOST) {
+            canvas.keepClear(new Box(end.x(), end.y(), 0, 0).grown(6, 6));
+        }
+        if (shows(fateNanos(arrow))) {
+            boolean arrived = arrow.fate() == Arrow.Fate.DELIVERED;
+            canvas.line(new Paint(colour, arrived ? Pen.OUTLINE : Pen.DOTTED), line);
+            if (arrived) {
+                canvas.head(new Paint(colour, Pen.FULL), line);
+            } else if (arrow.fate() == Arrow.Fate.LOST) {
+                canvas.add(new Mark.Dots(new Paint(colour, Pen.THICK), Shape.CROSS, 9, List.of(end)));
+            }
+        } else if (shows(arrow.sentNanos()) && arrow.sentNanos() < untilNanos) {
+            double share = Math.min(0.8, (edge - line.x()) / Math.max(1, end.x() - line.x()));
+            Position tip = new Position(
+                    line.x() + share * (end.x() - line.x()), line.y() + share * (end.y() - line.y()));
+            canvas.line(new Paint(colour, Pen.OUTLINE), new Segment(line.x(), line.y(), tip.x(), tip.y()));
+            return Optional.of(tip);
+        }
+        return Optional.empty();
+    }
+}
