@@ -4,31 +4,29 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Marks;
-import dev.anachron.picture.layout.TextWidth;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Style.Paint;
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.ValueColours;
 import dev.anachron.picture.view.messages.DiagramPicture;
 import dev.anachron.picture.view.messages.DiagramRow;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.scenario.SetupValue;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
-import dev.anachron.picture.model.Style.Paint;
-import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.Slide;
-import dev.anachron.report.Report;
 
 /** Lays out a slide with one space-time diagram, or with two side by side. */
 public final class DiagramSlide {
@@ -76,11 +74,14 @@ public final class DiagramSlide {
 
     /** The footnotes that a bare picture of these diagrams lacks, and what it leaves out. */
     public static List<String> footnotes(List<MessageDiagram> diagrams) {
-        List<DiagramPicture> pictures = diagrams.stream().map(DiagramPicture::new).toList();
+        List<DiagramPicture> pictures =
+                diagrams.stream().map(DiagramPicture::new).toList();
         DiagramRow row = new DiagramRow(pictures, new ValueColours(List.of()), any -> true, false);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < diagrams.size(); i++) {
-            String where = diagrams.size() > 1 ? " in ‘" + diagrams.get(i).judged().variant().name() + "’" : "";
+            String where = diagrams.size() > 1
+                    ? " in ‘" + diagrams.get(i).judged().variant().name() + "’"
+                    : "";
             row.footnotes().get(i).forEach(text -> lines.add("Footnote" + where + ": " + text));
         }
         lines.add("Legend: " + row.legend());
@@ -111,7 +112,10 @@ public final class DiagramSlide {
         Box body = new Box(0, top, each, Math.max(row.leastHeight(), room - top - foot));
         double perPoint = 1 / (DiagramRow.TYPE * slide(true, Drawing.NONE).points(width));
         double scale = row.scale(
-                body, IntStream.rangeClosed(1, LARGEST_POINTS).mapToObj(size -> size * perPoint).toList());
+                body,
+                IntStream.rangeClosed(1, LARGEST_POINTS)
+                        .mapToObj(size -> size * perPoint)
+                        .toList());
         List<Slide> slides = new ArrayList<>();
         for (int step = -1; step < wishes.steps.size(); step++) {
             boolean whole = step < 0;
@@ -133,7 +137,8 @@ public final class DiagramSlide {
                     whole ? description() : "A space-time diagram up to an open request.");
             for (int i = 0; i < pictures.size(); i++) {
                 long untilNanos = whole ? SimTime.NEVER : wishes.steps.get(step).get(i);
-                drawing = drawing.under(Marks.moved(row.draw(i, body, scale, untilNanos), i * (each + DiagramRow.GAP), top));
+                drawing = drawing.under(Marks.moved(
+                        row.draw(i, body, scale, untilNanos), i * (each + DiagramRow.GAP), top));
             }
             slides.add(slide(whole, Marks.moved(drawing, 0, spare)));
         }
@@ -142,8 +147,9 @@ public final class DiagramSlide {
 
     private String description() {
         return pictures.stream()
-                .map(one -> (pictures.size() > 1 ? "In ‘" + one.judged().variant().name() + "’, " : "")
-                        + one.description())
+                .map(one ->
+                        (pictures.size() > 1 ? "In ‘" + one.judged().variant().name() + "’, " : "")
+                                + one.description())
                 .collect(Collectors.joining(" "));
     }
 
@@ -155,13 +161,15 @@ public final class DiagramSlide {
                 .map(NodeId::name)
                 .toList();
         List<SetupValue> shown = all.values().stream()
-                .filter(one -> !DRAWN_SETTINGS.contains(one.key()) || all.differing().contains(one))
+                .filter(one ->
+                        !DRAWN_SETTINGS.contains(one.key()) || all.differing().contains(one))
                 .filter(one -> one.party().isEmpty() || parties.contains(one.party()))
                 .toList();
+        String question = report.scenario().question();
         return wishes.bare
                 ? Slide.bare(drawing)
                 : new Slide(
-                        whole ? wishes.title : report.scenario().question(),
+                        whole ? wishes.title : question.isBlank() ? "What happens next?" : question,
                         new SetUpLine("", shown, all.differing()),
                         "",
                         drawing,
@@ -174,9 +182,14 @@ public final class DiagramSlide {
         for (int i = 0; i < headings.size(); i++) {
             HalfHeading heading = headings.get(i);
             double x = i * (each + DiagramRow.GAP);
-            double y = DiagramRow.write(canvas, heading.settings(), SETTINGS, new Box(x, 0, each, 0));
+            double y =
+                    DiagramRow.write(canvas, heading.settings(), SETTINGS, new Box(x, 0, each, 0));
             TextStyle look = TextStyle.of(18, false, heading.wrong() ? Role.VIOLATION : Role.MARK);
-            y = DiagramRow.write(outcomes ? canvas : new Canvas(), heading.outcome(), look, new Box(x, y, each, 0));
+            y = DiagramRow.write(
+                    outcomes ? canvas : new Canvas(),
+                    heading.outcome(),
+                    look,
+                    new Box(x, y, each, 0));
             bottom = Math.max(bottom, y + 6);
         }
         return bottom;

@@ -13,6 +13,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.page.MessageSlides;
+import dev.anachron.page.PageView;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
@@ -23,7 +24,9 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
+import dev.anachron.picture.view.ValueColours;
 import dev.anachron.picture.view.messages.DiagramPicture;
+import dev.anachron.picture.view.messages.DiagramRow;
 import dev.anachron.picture.view.messages.DiagramWords;
 import dev.anachron.picture.view.messages.LaneStates.State;
 import dev.anachron.player.StatesAtMoment;
@@ -124,7 +127,8 @@ class DiagramsAreTrueTest {
         Cure.of(report).ifPresent(pair -> {
             List<MessageDiagram> halves = List.of(pair.failure(), pair.cure());
             for (MessageDiagram half : halves) {
-                Drawing drawing = new DiagramPicture(half).draw(new Style.Classes(""), HALF, 420);
+                Drawing drawing = DiagramRow.alone(
+                        new DiagramPicture(half), new ValueColours(List.of()), "", HALF, 420);
                 new Check("half " + half.judged().variant().name(), half, drawing, wrong).all();
             }
             new Check(
@@ -134,6 +138,10 @@ class DiagramsAreTrueTest {
                             wrong)
                     .texts();
         });
+        Report revealing = StepChecks.revealing(report);
+        PageView page = PageView.of(revealing);
+        StepChecks.check(revealing, page, wrong);
+        ColourChecks.check(page, wrong);
         assertThat(wrong.stream().distinct().limit(8).collect(Collectors.joining(" | ")))
                 .as(name)
                 .isEmpty();
@@ -229,7 +237,7 @@ class DiagramsAreTrueTest {
                 String text = arrow.sent().line();
                 double fromY = y(arrow.sent().from().owner());
                 double toY = y(arrow.sent().to().owner());
-                expect(Math.abs(line.y() - fromY) <= HALF_BAR, "wrong sender", text);
+                expect(Math.abs(line.y() - fromY) <= HALF_BAR * scale(), "wrong sender", text);
                 expect(line.x() <= line.endX(), "backwards", text);
                 expect(
                         solid.contains(line) == (arrow.end() instanceof Delivered),
@@ -243,7 +251,7 @@ class DiagramsAreTrueTest {
                 place(places, arrow.sent().atNanos(), line.x());
                 if (arrow.end() instanceof Delivered came) {
                     expect(
-                            Math.abs(line.endY() - y(came.to().owner())) <= HALF_BAR,
+                            Math.abs(line.endY() - y(came.to().owner())) <= HALF_BAR * scale(),
                             "wrong receiver",
                             text);
                     place(places, came.arrivedNanos(), line.endX());
@@ -265,11 +273,22 @@ class DiagramsAreTrueTest {
             expect(places.computeIfAbsent(nanos, first -> x) == x, "two places", nanos);
         }
 
+        /** The factor by which the type has grown, from the name of a lane. */
+        private double scale() {
+            return drawing.texts().stream()
+                            .filter(text ->
+                                    text.at().x() == 0 && text.lettering().bold())
+                            .mapToDouble(text -> text.lettering().size())
+                            .findFirst()
+                            .orElseThrow()
+                    / 15;
+        }
+
         /** The height of a lane, from its name at the left edge. */
         private double y(NodeId lane) {
             return drawing.texts().stream()
                     .filter(text -> text.at().x() == 0 && shortens(text.words(), lane.name()))
-                    .mapToDouble(text -> text.at().y() - 5)
+                    .mapToDouble(text -> text.at().y() - 5 * scale())
                     .findFirst()
                     .orElse(Double.NaN);
         }
@@ -408,7 +427,8 @@ class DiagramsAreTrueTest {
             for (Operation request : diagram.requests()) {
                 boolean found = free.stream()
                         .filter(text -> words.of(request).contains(text.words())
-                                && Math.abs(text.at().y() - y(request.client().owner())) < 30)
+                                && Math.abs(text.at().y() - y(request.client().owner()))
+                                        < 30 * scale())
                         .min(Comparator.comparingDouble(text -> text.at().x()))
                         .map(free::remove)
                         .orElse(false);

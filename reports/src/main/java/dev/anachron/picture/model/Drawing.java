@@ -1,8 +1,7 @@
 package dev.anachron.picture.model;
 
-import java.util.stream.Stream;
-
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A still picture with the position of every element. Renderers only scale it.

@@ -6,6 +6,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.player.HeldValues;
 import dev.anachron.report.Judged;
 import dev.anachron.report.OfferedLoad;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,7 +40,8 @@ public final class ValueColours {
 
     public static String text(String key, Value value) {
         return key + "="
-                + new HeldValues(value instanceof Value.Siblings all ? all.values() : List.of(value))
+                + new HeldValues(
+                                value instanceof Value.Siblings all ? all.values() : List.of(value))
                         .text();
     }
 
@@ -64,7 +66,8 @@ public final class ValueColours {
     /** The next colour in turn that none of these values has. */
     private Role unlike(List<String> values) {
         return IntStream.range(0, Role.OF_VALUES.size())
-                .mapToObj(skip -> Role.OF_VALUES.get((colours.size() + skip) % Role.OF_VALUES.size()))
+                .mapToObj(
+                        skip -> Role.OF_VALUES.get((colours.size() + skip) % Role.OF_VALUES.size()))
                 .min(Comparator.comparingLong(role -> values.stream()
                         .filter(value -> colours.get(value) == role)
                         .count()))

@@ -1,11 +1,8 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.page.DiagramSlide;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.page.DiagramSlide;
 import dev.anachron.picture.view.messages.DiagramWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -16,8 +13,10 @@ import dev.anachron.report.messages.SlideContent;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Prints what the names in {@code slides:} found, and the line that aims a slide at the automatic choice. */

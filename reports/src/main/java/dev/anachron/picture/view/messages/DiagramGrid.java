@@ -2,20 +2,20 @@ package dev.anachron.picture.view.messages;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
+import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.trace.TraceEvent.Dropped;
+
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.stream.Stream;
-
-import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.trace.TraceEvent.Dropped;
 
 /** The places of a diagram's lanes, moments and arrows, in one size. */
 final class DiagramGrid {
@@ -48,7 +48,9 @@ final class DiagramGrid {
                 10
                         + diagram.lanes().stream()
                                 .mapToDouble(one -> LANE.width(one.name()))
-                                .reduce(lanes.cut() == null ? 0 : SMALL.width("partition"), Math::max));
+                                .reduce(
+                                        lanes.cut() == null ? 0 : SMALL.width("partition"),
+                                        Math::max));
         this.top = area.y();
         this.step = area.height() / Math.max(1, lanes.lastRow());
         placeEvents();
@@ -80,9 +82,13 @@ final class DiagramGrid {
         order.separate(time.fromNanos(), time.toNanos(), 0, false);
         for (Operation request : diagram.requests()) {
             List<String> texts = picture.words.of(request);
-            order.separate(request.invokedNanos(), endNanos(request), REQUEST.width(texts.get(1)), true);
             order.separate(
-                    request.invokedNanos(), endNanos(request), 0.6 * REQUEST.width(texts.get(1)), false);
+                    request.invokedNanos(), endNanos(request), REQUEST.width(texts.get(1)), true);
+            order.separate(
+                    request.invokedNanos(),
+                    endNanos(request),
+                    0.6 * REQUEST.width(texts.get(1)),
+                    false);
         }
         diagram.arrows()
                 .forEach(one -> order.separate(one.sentNanos(), one.endNanos(), FLIGHT, false));
@@ -93,14 +99,19 @@ final class DiagramGrid {
                         note.time().toNanos(),
                         SMALL.width(note.text()),
                         true));
-        diagram.lanes().forEach(lane -> picture.states(lane).keySet().forEach(nanos -> {
-            List<Double> widths = wordings(lane, nanos).stream()
-                    .map(text -> Math.min(LONGEST_STATE, SMALL.width(text) + 10))
-                    .toList();
-            long untilNanos = untilNanos(lane, nanos);
-            order.separate(nanos, untilNanos, widths.isEmpty() ? 0 : widths.get(0), true);
-            order.separate(nanos, untilNanos, widths.stream().reduce(Math::min).orElse(0.0), false);
-        }));
+        diagram.lanes()
+                .forEach(lane -> picture.states(lane).keySet().forEach(nanos -> {
+                    List<Double> widths = wordings(lane, nanos).stream()
+                            .map(text -> Math.min(LONGEST_STATE, SMALL.width(text) + 10))
+                            .toList();
+                    long untilNanos = untilNanos(lane, nanos);
+                    order.separate(nanos, untilNanos, widths.isEmpty() ? 0 : widths.get(0), true);
+                    order.separate(
+                            nanos,
+                            untilNanos,
+                            widths.stream().reduce(Math::min).orElse(0.0),
+                            false);
+                }));
         picture.faults.stream()
                 .flatMap(one -> Stream.of(one.atNanos(), one.untilNanos()))
                 .filter(time::contains)

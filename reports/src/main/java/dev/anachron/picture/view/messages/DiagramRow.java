@@ -1,22 +1,24 @@
 package dev.anachron.picture.view.messages;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
-import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.TextStyle;
-
-import dev.anachron.base.SimTime;
-import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
+import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.ValueColours;
+import dev.anachron.picture.view.messages.DiagramSheet.Half;
 import dev.anachron.report.Judged;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.LaneNotes;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.trace.Reason;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +27,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
-import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.picture.view.messages.DiagramSheet.Half;
 
 /** One diagram, or two side by side. They share rows, colours, footnotes, a legend and the size of their type. */
 public final class DiagramRow {
@@ -92,7 +91,8 @@ public final class DiagramRow {
     private static boolean waits(DiagramPicture picture, List<Reason> like) {
         return picture.reasons.stream()
                 .map(same -> same.get(0))
-                .anyMatch(one -> one.kind() == Reason.Kind.WAITS && one.why().equals(like.get(0).why()));
+                .anyMatch(one -> one.kind() == Reason.Kind.WAITS
+                        && one.why().equals(like.get(0).why()));
     }
 
     private static Stream<FaultReport> faultRows(DiagramPicture picture, LaneOrder lanes) {
@@ -107,7 +107,10 @@ public final class DiagramRow {
     private double head() {
         return ABOVE
                 + DiagramSheet.FAULT_ROW
-                        * halves.stream().mapToInt(one -> one.faults().size()).max().orElse(0);
+                        * halves.stream()
+                                .mapToInt(one -> one.faults().size())
+                                .max()
+                                .orElse(0);
     }
 
     /** The height that it needs before its type grows. */
@@ -125,7 +128,8 @@ public final class DiagramRow {
         for (int low = 0, high = fitting.size() - 1; low <= high; ) {
             int tried = best == 1 && high == fitting.size() - 1 ? high : (low + high) / 2;
             List<DiagramSheet> grown = sheets(each, fitting.get(tried));
-            if (IntStream.range(0, plain.size()).allMatch(i -> isAsGood(grown.get(i), plain.get(i)))) {
+            if (IntStream.range(0, plain.size())
+                    .allMatch(i -> isAsGood(grown.get(i), plain.get(i)))) {
                 best = fitting.get(tried);
                 low = tried + 1;
             } else {
@@ -143,7 +147,9 @@ public final class DiagramRow {
     }
 
     private List<DiagramSheet> sheets(Box each, double scale) {
-        return halves.stream().map(half -> sheet(half, each, scale, SimTime.NEVER)).toList();
+        return halves.stream()
+                .map(half -> sheet(half, each, scale, SimTime.NEVER))
+                .toList();
     }
 
     private DiagramSheet sheet(Half half, Box each, double scale, long untilNanos) {
@@ -159,13 +165,18 @@ public final class DiagramRow {
 
     /** Draws a single diagram with its footnotes, at least this high. */
     public static Drawing alone(
-            DiagramPicture picture, ValueColours colours, String classes, double width, double height) {
+            DiagramPicture picture,
+            ValueColours colours,
+            String classes,
+            double width,
+            double height) {
         DiagramRow row = new DiagramRow(List.of(picture), colours, any -> true, true);
         double body = Math.max(row.leastHeight(), height - row.writeFoot(new Canvas(), width, 0));
         Drawing diagram = row.draw(0, new Box(0, 0, width, body), 1, SimTime.NEVER);
         Canvas canvas = new Canvas();
         double bottom = row.writeFoot(canvas, width, body);
-        Drawing foot = canvas.drawing(new Style.Classes(classes), width, bottom, "", picture.description());
+        Drawing foot = canvas.drawing(
+                new Style.Classes(classes), width, bottom, "", picture.description());
         return foot.under(diagram);
     }
 
@@ -203,9 +214,12 @@ public final class DiagramRow {
                 .flatMap(one -> one.picture().states.values().stream())
                 .flatMap(lane -> lane.values().stream())
                 .toList();
-        List<MessageDiagram> diagrams = halves.stream().map(one -> one.picture().diagram).toList();
-        List<Arrow.Fate> fates =
-                diagrams.stream().flatMap(one -> one.arrows().stream()).map(Arrow::fate).toList();
+        List<MessageDiagram> diagrams =
+                halves.stream().map(one -> one.picture().diagram).toList();
+        List<Arrow.Fate> fates = diagrams.stream()
+                .flatMap(one -> one.arrows().stream())
+                .map(Arrow::fate)
+                .toList();
         return "Not to scale."
                 + (states.stream().anyMatch(LaneStates.State::leads) ? " Framed: leads." : "")
                 + (states.stream().anyMatch(one -> one.value().equals(LaneStates.State.SEVERAL))
@@ -228,7 +242,9 @@ public final class DiagramRow {
                 .collect(Collectors.joining("; "));
         boolean moreFaults = halves.stream()
                 .anyMatch(one -> faultRows(one.picture(), one.lanes()).count() > FAULTS_AT_MOST);
-        return (parts.isEmpty() ? "Other messages are left out." : "Left out: " + parts + ", and other messages.")
+        return (parts.isEmpty()
+                        ? "Other messages are left out."
+                        : "Left out: " + parts + ", and other messages.")
                 + (moreFaults ? " Not all faults are shown." : "");
     }
 }

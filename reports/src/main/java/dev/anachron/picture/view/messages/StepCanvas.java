@@ -9,12 +9,12 @@ import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.model.Style.Paint;
 import dev.anachron.report.messages.Arrow;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-
-import dev.anachron.picture.model.Style.Paint;
 
 /** A canvas that shows a diagram up to a moment. What comes later keeps its room, so that nothing moves between steps. */
 final class StepCanvas {
@@ -89,13 +89,17 @@ final class StepCanvas {
             if (arrived) {
                 canvas.head(new Paint(colour, Pen.FULL), line);
             } else if (arrow.fate() == Arrow.Fate.LOST) {
-                canvas.add(new Mark.Dots(new Paint(colour, Pen.THICK), Shape.CROSS, 9, List.of(end)));
+                canvas.add(
+                        new Mark.Dots(new Paint(colour, Pen.THICK), Shape.CROSS, 9, List.of(end)));
             }
         } else if (shows(arrow.sentNanos()) && arrow.sentNanos() < untilNanos) {
             double share = Math.min(0.8, (edge - line.x()) / Math.max(1, end.x() - line.x()));
             Position tip = new Position(
-                    line.x() + share * (end.x() - line.x()), line.y() + share * (end.y() - line.y()));
-            canvas.line(new Paint(colour, Pen.OUTLINE), new Segment(line.x(), line.y(), tip.x(), tip.y()));
+                    line.x() + share * (end.x() - line.x()),
+                    line.y() + share * (end.y() - line.y()));
+            canvas.line(
+                    new Paint(colour, Pen.OUTLINE),
+                    new Segment(line.x(), line.y(), tip.x(), tip.y()));
             return Optional.of(tip);
         }
         return Optional.empty();
