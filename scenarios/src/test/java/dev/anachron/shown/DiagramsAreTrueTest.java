@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.Sample;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Violation;
 import dev.anachron.engine.Simulation;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.history.Operation;
@@ -28,6 +29,7 @@ import dev.anachron.picture.view.messages.DiagramWords;
 import dev.anachron.picture.view.messages.LaneStates.State;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Pictured;
 import dev.anachron.report.Report;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.Cause;
@@ -119,10 +121,22 @@ class DiagramsAreTrueTest {
                 Check check = new Check(judged.variant().name(), diagram, drawing, wrong);
                 check.all();
                 check.omissions(causes);
+                if (report.summary().variant(judged).picture() instanceof Pictured.OfFinding one) {
+                    check.proof(one.finding());
+                }
             }
         }
         Cure.of(report).ifPresent(pair -> {
             List<MessageDiagram> halves = List.of(pair.failure(), pair.cure());
+            new Check(
+                            "failure",
+                            pair.failure(),
+                            MessageSlides.aimed(report, "", halves).picture(),
+                            wrong)
+                    .proof(report.summary()
+                            .focus(pair.failure().judged())
+                            .orElseThrow()
+                            .finding());
             for (MessageDiagram half : halves) {
                 Drawing drawing = new DiagramPicture(half).draw(new Style.Classes(""), HALF, 420);
                 new Check("half " + half.judged().variant().name(), half, drawing, wrong).all();
@@ -155,6 +169,36 @@ class DiagramsAreTrueTest {
         void expect(boolean holds, String kind, Object what) {
             if (!holds) {
                 wrong.add(kind + " in " + name + ": " + what);
+            }
+        }
+
+        /** The proof is whole: each request of the evidence is drawn, and so is the rival of a write under a lock. */
+        void proof(Judged.Finding finding) {
+            Judged judged = diagram.judged();
+            Violation violation = judged.violation(finding);
+            Operation last = judged.wrong(finding).orElse(null);
+            if (last == null || violation instanceof Violation.Outage) {
+                return; // a wait has no proof
+            }
+            List<Operation> needed = violation instanceof Violation.LostWrite
+                    ? List.of(last)
+                    : judged.proof(finding);
+            for (Operation one : needed) {
+                boolean inLanes = !one.isRead()
+                        && last.isRead()
+                        && one.version().equals(last.version())
+                        && one.returnedNanos() <= diagram.time().toNanos()
+                        && needed.stream()
+                                .allMatch(other -> other.equals(one) || one.precedes(other));
+                expect(inLanes || diagram.requests().contains(one), "proof lacks", one.text());
+            }
+            if (violation instanceof Violation.Conflict conflict
+                    && conflict.kind() == Violation.Conflict.Kind.UNLOCKED_WRITE) {
+                expect(
+                        diagram.requests().stream()
+                                .anyMatch(one -> !one.client().equals(last.client())),
+                        "no rival",
+                        last.text());
             }
         }
 

@@ -1,6 +1,7 @@
 package dev.anachron.report.messages;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.report.DescriptionParts;
@@ -8,6 +9,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -25,8 +27,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. */
-record Exchanges(MessageLog log, List<NodeId> nodes) {
+/** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. Wanted messages count even if a timer sent them. */
+record Exchanges(
+        MessageLog log, List<NodeId> nodes, List<RoleSpan> roles, Predicate<Arrow> wanted) {
     private static final int FIRST = 16;
 
     /** A message that belongs to several causes goes to the first. */
@@ -80,6 +83,7 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
         if (!request.ok()) {
             seeds.addAll(lostBySilentNodes(client, seeds, meanwhile));
         }
+        seeds.addAll(laterRounds(seeds, chain, meanwhile.stream().filter(belongs)));
         long decidedNanos = chain.isEmpty() ? cause.toNanos() : chain.get(0).sentNanos();
         // After the answer, a further message of the same type on a link serves later requests.
         Set<List<Object>> used = new LinkedHashSet<>();
@@ -94,6 +98,25 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
                         || !isBetweenNodes(one));
     }
 
+    /** What the asked nodes sent by a timer: the round that decided, and the wanted messages that say something new. */
+    private List<Arrow> laterRounds(List<Arrow> seeds, List<Arrow> chain, Stream<Arrow> meanwhile) {
+        Set<List<Object>> said = new LinkedHashSet<>();
+        return meanwhile
+                .filter(one -> isBetweenNodes(one) && log.handledAs(one.sent().cause()) == null)
+                .filter(one -> seeds.stream()
+                        .anyMatch(asked -> asked.message() instanceof Request
+                                && asked.fate() == Arrow.Fate.DELIVERED
+                                && asked.to().equals(one.from())
+                                && asked.endNanos() <= one.sentNanos()))
+                .filter(one -> (wanted.test(one)
+                                && said.add(List.of(
+                                        one.from(), one.to(), MessageLabels.of(one.message()))))
+                        || chain.stream()
+                                .anyMatch(link ->
+                                        link.sent().cause() == one.sent().cause()))
+                .toList();
+    }
+
     private Exchange ofElection(Cause.OfElection cause) {
         List<Arrow> seeds = new ArrayList<>();
         List<Arrow> chain = List.of();
@@ -102,13 +125,20 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
             log.sentBetween(attempt.fromNanos(), attempt.fromNanos())
                     .filter(one -> one.from().equals(attempt.node()) && isBetweenNodes(one))
                     .forEach(seeds::add);
-            if (attempt.ended() instanceof Noted next
-                    && next.fact() instanceof Fact.Role role
-                    && role.leads()) {
-                chain = chain(next.cause(), cause, this::isBetweenNodes);
-                decidedNanos = next.atNanos();
+            // In Zab, the winner of the votes leads only after further rounds.
+            RoleSpan next = roles.stream()
+                    .filter(one -> one.node().equals(attempt.node())
+                            && one.fromNanos() >= attempt.toNanos()
+                            && !one.equals(attempt)
+                            && (one.leads() || one.role().kind() != RoleKind.LEADER))
+                    .findFirst()
+                    .orElse(null);
+            if (next != null && next.leads()) {
+                chain = chain(next.began().cause(), cause, this::isBetweenNodes);
+                decidedNanos = next.fromNanos();
             }
         }
+        seeds.addAll(chain);
         Set<List<Object>> used = new LinkedHashSet<>();
         return followed(
                 cause,
@@ -116,7 +146,7 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
                 chain,
                 decidedNanos,
                 this::isBetweenNodes,
-                one -> used.add(List.of(one.from(), one.to(), MessageLabels.of(one.message()))));
+                one -> used.add(List.of(one.from(), one.to(), one.message().text())));
     }
 
     /** The seeds and all that they caused, in the order of sending. */
@@ -187,8 +217,9 @@ record Exchanges(MessageLog log, List<NodeId> nodes) {
         exchange.arrows().stream()
                 .filter(one -> one.fate() == Arrow.Fate.DELIVERED)
                 .forEach(one -> reached.add(one.to()));
-        return log.sentBetween(write.invokedNanos(), untilNanos)
-                .filter(one -> isBetweenNodes(one)
+        return log.sentBetween(write.invokedNanos(), SimTime.NEVER)
+                .filter(one -> (one.sentNanos() <= untilNanos || wanted.test(one))
+                        && isBetweenNodes(one)
                         && one.fate() == Arrow.Fate.DELIVERED
                         && !reached.contains(one.to())
                         && (names(one).contains(name) || stores(one, write.version()))

@@ -81,14 +81,15 @@ public final class LaneNotes {
     /** {@code n2 waited for a majority}. */
     public static String sentence(List<Reason> same) {
         Reason first = same.get(0);
-        String who = NodeId.list(same.stream().map(Reason::node).sorted().toList());
-        return who
-                + switch (first.kind()) {
-                    case REFUSES -> (same.size() > 1 ? ", each: " : ": ");
-                    case WAITS -> " waited for ";
-                    case ACTS -> " ";
-                }
-                + first.why() + ".";
+        List<NodeId> who = same.stream().map(Reason::node).sorted().toList();
+        if (first.kind() == Reason.Kind.WAITS) {
+            return NodeId.list(who) + " waited for " + first.why() + ".";
+        }
+        // These reasons are worded for a single node.
+        return who.get(0) + (first.kind() == Reason.Kind.REFUSES ? ": " : " ") + first.why() + "."
+                + (who.size() > 1
+                        ? " The same for " + NodeId.list(who.subList(1, who.size())) + "."
+                        : "");
     }
 
     /** The flushes that took much of a request's time, and the times of logical clocks. */

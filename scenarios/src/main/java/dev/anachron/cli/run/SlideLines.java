@@ -2,12 +2,15 @@ package dev.anachron.cli.run;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.page.MessageSlides;
 import dev.anachron.picture.view.messages.DiagramWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.CauseNames;
+import dev.anachron.report.messages.Cure;
 import dev.anachron.report.messages.DiagramChoice;
+import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.SlideContent;
 
 import java.nio.file.Files;
@@ -36,6 +39,33 @@ final class SlideLines {
             String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
             slide.notices().forEach(notice -> terminal.err().println(start + notice));
         }
+        if (report.scenario().told().slides().isEmpty()) {
+            crowded(report, folder)
+                    .ifPresent(name -> terminal.err()
+                            .println("Note: " + name
+                                    + ".png is crowded. Choose its requests with 'slides:'."));
+        }
+    }
+
+    /** The first automatic diagram that was written and is crowded. */
+    private static Optional<String> crowded(Report report, Path folder) {
+        Judged main = report.main();
+        Path own = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
+        if (Files.exists(folder.resolve("charts").resolve(MessageSlides.SIDE_BY_SIDE + ".png"))
+                && Cure.of(report)
+                        .filter(pair ->
+                                pair.failure().isCrowded() || pair.cure().isCrowded())
+                        .isPresent()) {
+            return Optional.of(MessageSlides.SIDE_BY_SIDE);
+        }
+        return Optional.of(MessageSlides.MESSAGES)
+                .filter(name -> Files.exists(own.resolve("charts").resolve(name + ".png"))
+                        && MessageDiagram.within(
+                                        MessageDiagram.ARROWS,
+                                        main,
+                                        DiagramChoice.of(main, report.summary()),
+                                        DiagramChoice.essential(main, report.summary()))
+                                .isCrowded());
     }
 
     private static String line(SlideContent slide, SlideContent.Found found) {
