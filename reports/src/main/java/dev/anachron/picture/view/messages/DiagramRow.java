@@ -227,7 +227,7 @@ public final class DiagramRow {
                         : "")
                 + (diagrams.get(0).requests().isEmpty()
                                 && states.stream().anyMatch(one -> !one.detail().isEmpty())
-                        ? " A log shows the terms of its entries."
+                        ? " A log shows the " + diagrams.get(0).era() + "s of its entries."
                         : "")
                 + (fates.contains(Arrow.Fate.LOST) ? " × lost." : "")
                 + (fates.contains(Arrow.Fate.UNDER_WAY) ? " Dotted: never arrived." : "")
