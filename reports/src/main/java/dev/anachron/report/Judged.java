@@ -403,6 +403,11 @@ public record Judged(
                 .filter(this::hasStory);
     }
 
+    public boolean hasTransactions() {
+        return run().history().operations().stream()
+                .anyMatch(one -> one.command() instanceof Command.Transaction);
+    }
+
     /** Every finding with a story. */
     public List<Finding> explained() {
         List<Finding> told = Stream.concat(

@@ -90,7 +90,7 @@ class EveryScenarioTest {
         assertThat(ran(scenario)
                         .out()
                         .replaceAll(
-                                "(?m)^(Result|Report|Overview|Slide|Failure and cure|Steps): .*\n",
+                                "(?m)^(Result|Report|Overview|Slide|Failure and cure|Two variants|Steps): .*\n",
                                 ""))
                 .contains(Transcripts.read("run/" + scenario + ".txt"));
         Path result = here.resolve(scenario);

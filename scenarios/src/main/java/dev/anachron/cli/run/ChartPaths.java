@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.report.Rivals;
 import dev.anachron.answer.Answer;
 import dev.anachron.base.CommandWords;
 import dev.anachron.report.Report;
@@ -17,11 +18,15 @@ final class ChartPaths {
 
     private ChartPaths() {}
 
-    static List<String> lines(Path folder) {
+    static List<String> lines(Report report, Path folder) {
+        // An author may compare any two variants, and a shorter outage may have its price.
+        boolean cure = Rivals.ofOutages(report).isEmpty()
+                && report.scenario().told().slides().stream()
+                        .noneMatch(one -> !one.arrows().isEmpty() && one.variants().size() == 2);
         return Stream.of(
                         line("Overview: ", "overview", folder),
                         line("Slide: ", "why", folder),
-                        line("Failure and cure: ", "side-by-side", folder))
+                        line(cure ? "Failure and cure: " : "Two variants: ", "side-by-side", folder))
                 .flatMap(some -> some)
                 .toList();
     }

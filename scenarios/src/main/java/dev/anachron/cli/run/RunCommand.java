@@ -227,7 +227,7 @@ public final class RunCommand extends Subcommand {
             terminal().out().print(ResultJson.text(report));
         } else {
             terminal().out().println("Result: " + folder);
-            ChartPaths.lines(folder).forEach(terminal().out()::println);
+            ChartPaths.lines(report, folder).forEach(terminal().out()::println);
             ChartPaths.steps(report, folder).forEach(terminal().out()::println);
         }
         if (!noReport) {

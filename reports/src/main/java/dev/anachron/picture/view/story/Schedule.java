@@ -129,9 +129,9 @@ final class Schedule {
     }
 
     /** Returns the height. */
-    double draw() {
+    double draw(double rowAtMost) {
         List<List<Claim>> rows = rows();
-        double step = left == 0 ? 25 : Math.max(19, Math.min(34, ROOM / rows.size()));
+        double step = left == 0 ? 25 : Math.max(19, Math.min(rowAtMost, ROOM / rows.size()));
         double height = Math.min(27, step - 2);
         double top = staggered ? 4 : TOP;
         List<Runnable> cells = new ArrayList<>();

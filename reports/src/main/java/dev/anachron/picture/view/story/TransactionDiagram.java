@@ -31,6 +31,7 @@ final class TransactionDiagram {
 
     private static final double SIDE = 320;
     private static final double RADIUS = 19;
+    private static final double ROW = 34;
 
     private final Canvas canvas = new Canvas();
     private final Narrator narrator;
@@ -39,7 +40,7 @@ final class TransactionDiagram {
     /** A transaction in a cycle, with the arrow to the next one. */
     private record Link(String name, String label, Role role) {}
 
-    private TransactionDiagram(Judged judged, List<Claim> story) {
+    TransactionDiagram(Judged judged, List<Claim> story) {
         this.narrator = new Narrator(judged.dossier());
         this.story = story;
     }
@@ -49,21 +50,21 @@ final class TransactionDiagram {
         return story.stream().anyMatch(TransactionClaim.OfTransaction.class::isInstance)
                 ? Optional.of(StoryDiagram.of(
                         PictureKind.TRANSACTIONS,
-                        width -> new TransactionDiagram(judged, story).wide(width),
+                        width -> new TransactionDiagram(judged, story).wide(width, ROW),
                         new TransactionDiagram(judged, story).narrow()))
                 : Optional.empty();
     }
 
-    private Drawing wide(double width) {
-        double side = side(width - SIDE, 0);
+    Drawing wide(double width, double row) {
+        double side = side(width - SIDE, 0, row);
         double height =
-                new Schedule(canvas, narrator, story, width - (side > 0 ? SIDE + 30 : 2)).draw();
+                new Schedule(canvas, narrator, story, width - (side > 0 ? SIDE + 30 : 2)).draw(row);
         return drawing("diagram wide", width, Math.max(side, height));
     }
 
     private Drawing narrow() {
-        double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw();
-        return drawing("diagram narrow", StoryDiagram.NARROW, side(0, height + 8));
+        double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw(ROW);
+        return drawing("diagram narrow", StoryDiagram.NARROW, side(0, height + 8, ROW));
     }
 
     private Drawing drawing(String classes, double width, double height) {
@@ -78,7 +79,7 @@ final class TransactionDiagram {
     }
 
     /** Draws the cycle, if there is one, and returns its lower end. */
-    private double side(double x, double top) {
+    private double side(double x, double top, double row) {
 
         for (Claim claim : story) {
             if (claim instanceof NoSerialOrder order) {
@@ -90,8 +91,7 @@ final class TransactionDiagram {
                                         CellSentences.of(edge),
                                         ScheduleArrows.role(edge)))
                                 .toList(),
-                        x,
-                        top);
+                        x, top, row);
             } else if (claim instanceof Deadlock deadlock) {
                 return cycle(
                         "Deadlock: each waits for the next",
@@ -101,17 +101,16 @@ final class TransactionDiagram {
                                         CellSentences.waiting(wait),
                                         Role.INDETERMINATE))
                                 .toList(),
-                        x,
-                        top);
+                        x, top, row);
             }
         }
         return top;
     }
 
     /** The transactions below each other, with an arrow back from the last to the first. */
-    private double cycle(String title, List<Link> links, double left, double top) {
+    private double cycle(String title, List<Link> links, double left, double top, double row) {
         canvas.text(HEAD, Anchor.START, left, top + 19, title);
-        double step = Math.max(54, Math.min(96, 300.0 / links.size()));
+        double step = Math.max(54, Math.min(96 * row / ROW, 300.0 / links.size()));
         double x = left + 46;
         double first = top + 58;
         for (int i = 0; i < links.size(); i++) {

@@ -1,0 +1,134 @@
+package dev.anachron.page;
+
+import dev.anachron.answer.VariantHeadline;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Marks;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Text;
+import dev.anachron.picture.model.TextStyle;
+import dev.anachron.picture.view.Slide;
+import dev.anachron.picture.view.story.StoryDiagram;
+import dev.anachron.picture.view.story.StoryPair;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.report.Rivals;
+import dev.anachron.report.SetUpLine;
+import dev.anachron.report.Subjects;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lays out a slide with the pictures of two variants, one above the other. */
+record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
+    private static final TextStyle SETTINGS = TextStyle.plain(18, true);
+    private static final double WIDEST = 1600;
+    private static final double LINE = 23;
+    private static final double GAP = 14;
+    private static final double LOWEST_ROW = 19;
+    private static final double HIGHEST_ROW = 40;
+
+    static Optional<Slide> of(Report report, String title, Rivals two) {
+        return StoryPair.of(two, report.summary()).map(pair -> {
+            List<Judged> both = List.of(two.failure(), two.cure());
+            SetUpLine setUp = MessageSlides.setUp(report, both);
+            String source = MessageSlides.source(report, both);
+            Drawing drawing = new StackedSlide(
+                            pair,
+                            List.of(
+                                    heading(report, two.failure(), two.cure(), two.subject()),
+                                    heading(report, two.cure(), two.failure(), two.subject())))
+                    .fitting(new Slide(title, setUp, "", Drawing.NONE, source));
+            return new Slide(title, setUp, "", drawing, source);
+        });
+    }
+
+    /** If no question names the leader changes, cards give another measure than the pictures show. */
+    private static HalfHeading heading(Report report, Judged one, Judged other, String subject) {
+        HalfHeading card = HalfHeading.of(report, one, other);
+        return !Subjects.isOfWholeRun(subject) || subject.equals(Subjects.compared(report))
+                ? card
+                : new HalfHeading(
+                        card.settings(),
+                        Findings.text(one, subject) + " "
+                                + MeasureWords.of(subject).after(Findings.number(one, subject)) + ".",
+                        card.wrong());
+    }
+
+    /** The narrowest sheet has the largest letters. The rows then take the room that is left. */
+    private Drawing fitting(Slide frame) {
+        double width = StoryDiagram.SLIDE;
+        while (width < WIDEST && draw(width, LOWEST_ROW).height() > frame.room(width)) {
+            width += 50;
+        }
+        for (double row = HIGHEST_ROW; ; row -= 3) {
+            Drawing drawing = draw(width, row);
+            if (row <= LOWEST_ROW || drawing.height() <= frame.room(width)) {
+                return drawing;
+            }
+        }
+    }
+
+    private Drawing draw(double width, double row) {
+        Canvas canvas = new Canvas();
+        List<Mark> marks = new ArrayList<>();
+        List<Text> texts = new ArrayList<>();
+        List<String> description = new ArrayList<>();
+        List<Drawing> halves = pair.draw(width, row);
+        double bottom = -GAP;
+        for (int i = 0; i < halves.size(); i++) {
+            if (i > 0) {
+                canvas.line(
+                        new Style.Paint(Role.FAINT, Pen.THIN),
+                        Segment.level(0, width, bottom + GAP / 2));
+            }
+            HalfHeading heading = headings.get(i);
+            Drawing half = halves.get(i);
+            double top = write(canvas, heading, width, bottom + GAP) + 4;
+            Marks.simple(half.marks()).forEach(mark -> marks.add(Marks.moved(mark, 0, top)));
+            half.texts().forEach(text -> texts.add(text.moved(0, top)));
+            description.add(heading.settings() + ": " + heading.outcome() + " " + half.description());
+            bottom = top + half.height();
+        }
+        Drawing frame = canvas.drawing(
+                new Style.Classes("diagram"), width, bottom, "", String.join(" ", description));
+        marks.addAll(frame.marks());
+        texts.addAll(frame.texts());
+        return frame.with(marks, texts);
+    }
+
+    /** Lines break between settings, and the outcome follows the last if it fits. Returns the lower end. */
+    private static double write(Canvas canvas, HalfHeading heading, double width, double top) {
+        double y = top;
+        double x = 0;
+        String settings = heading.settings().replace(' ', '\u00a0').replace("·\u00a0", "· ");
+        boolean whole = TextWidth.lines(settings, SETTINGS, width, Integer.MAX_VALUE).stream()
+                .noneMatch(line -> line.endsWith("…"));
+        for (String line : TextWidth.lines(
+                whole ? settings : heading.settings(), SETTINGS, width, Integer.MAX_VALUE)) {
+            y += LINE;
+            canvas.text(SETTINGS, Anchor.START, 0, y - 5, line.replace('\u00a0', ' '));
+            x = SETTINGS.width(line) + 2 * GAP;
+        }
+        TextStyle look = TextStyle.of(18, false, heading.wrong() ? Role.VIOLATION : Role.MARK);
+        if (x + look.width(heading.outcome()) <= width) {
+            canvas.text(look, Anchor.START, x, y - 5, heading.outcome());
+            return y;
+        }
+        for (String line : TextWidth.lines(
+                VariantHeadline.unbroken(heading.outcome()), look, width, Integer.MAX_VALUE)) {
+            y += LINE;
+            canvas.text(look, Anchor.START, 0, y - 5, line);
+        }
+        return y;
+    }
+}
