@@ -60,7 +60,8 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
                 : new HalfHeading(
                         card.settings(),
                         Findings.text(one, subject) + " "
-                                + MeasureWords.of(subject).after(Findings.number(one, subject)) + ".",
+                                + MeasureWords.of(subject).after(Findings.number(one, subject))
+                                + ".",
                         card.wrong());
     }
 
@@ -96,7 +97,8 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
             double top = write(canvas, heading, width, bottom + GAP) + 4;
             Marks.simple(half.marks()).forEach(mark -> marks.add(Marks.moved(mark, 0, top)));
             half.texts().forEach(text -> texts.add(text.moved(0, top)));
-            description.add(heading.settings() + ": " + heading.outcome() + " " + half.description());
+            description.add(
+                    heading.settings() + ": " + heading.outcome() + " " + half.description());
             bottom = top + half.height();
         }
         Drawing frame = canvas.drawing(

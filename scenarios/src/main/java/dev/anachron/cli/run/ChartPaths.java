@@ -1,9 +1,9 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.report.Rivals;
 import dev.anachron.answer.Answer;
 import dev.anachron.base.CommandWords;
 import dev.anachron.report.Report;
+import dev.anachron.report.Rivals;
 import dev.anachron.scenario.AimedSlide;
 
 import java.nio.file.Files;
@@ -22,11 +22,15 @@ final class ChartPaths {
         // An author may compare any two variants, and a shorter outage may have its price.
         boolean cure = Rivals.ofOutages(report).isEmpty()
                 && report.scenario().told().slides().stream()
-                        .noneMatch(one -> !one.arrows().isEmpty() && one.variants().size() == 2);
+                        .noneMatch(
+                                one -> !one.arrows().isEmpty() && one.variants().size() == 2);
         return Stream.of(
                         line("Overview: ", "overview", folder),
                         line("Slide: ", "why", folder),
-                        line(cure ? "Failure and cure: " : "Two variants: ", "side-by-side", folder))
+                        line(
+                                cure ? "Failure and cure: " : "Two variants: ",
+                                "side-by-side",
+                                folder))
                 .flatMap(some -> some)
                 .toList();
     }

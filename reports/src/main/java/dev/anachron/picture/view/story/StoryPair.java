@@ -41,10 +41,12 @@ public sealed interface StoryPair {
             if (OfferedLoad.hasWorkload(two.failure()) || OfferedLoad.hasWorkload(two.cure())) {
                 return Optional.empty();
             }
-            return stories(two.failure(), bad).findFirst().flatMap(first -> stories(two.cure(), good)
-                    .filter(second -> transactions(second).containsAll(transactions(first)))
+            return stories(two.failure(), bad)
                     .findFirst()
-                    .map(second -> new Schedules(two, first, second)));
+                    .flatMap(first -> stories(two.cure(), good)
+                            .filter(second -> transactions(second).containsAll(transactions(first)))
+                            .findFirst()
+                            .map(second -> new Schedules(two, first, second)));
         }
 
         private static Stream<List<Claim>> stories(Judged judged, List<Claim> own) {
@@ -88,7 +90,9 @@ public sealed interface StoryPair {
                     Math.max(first.shown().toNanos(), second.shown().toNanos()));
             List<OutageScene> both = List.of(first.on(axis), second.on(axis));
             // After the end of its run, a variant would seem to have stalled or to have no outage.
-            return both.stream().allMatch(one -> one.part().trace().endNanos() >= first.time().toNanos())
+            return both.stream()
+                            .allMatch(one -> one.part().trace().endNanos()
+                                    >= first.time().toNanos())
                     ? Optional.of(new Outages(both))
                     : Optional.empty();
         }

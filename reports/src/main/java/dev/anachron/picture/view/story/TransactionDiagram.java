@@ -91,7 +91,9 @@ final class TransactionDiagram {
                                         CellSentences.of(edge),
                                         ScheduleArrows.role(edge)))
                                 .toList(),
-                        x, top, row);
+                        x,
+                        top,
+                        row);
             } else if (claim instanceof Deadlock deadlock) {
                 return cycle(
                         "Deadlock: each waits for the next",
@@ -101,7 +103,9 @@ final class TransactionDiagram {
                                         CellSentences.waiting(wait),
                                         Role.INDETERMINATE))
                                 .toList(),
-                        x, top, row);
+                        x,
+                        top,
+                        row);
             }
         }
         return top;
