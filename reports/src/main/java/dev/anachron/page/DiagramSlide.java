@@ -51,15 +51,11 @@ public final class DiagramSlide {
      * @param headings the texts in place of the outcomes; empty for none
      * @param steps for each step, the moment up to which each diagram is drawn
      */
-    record Wishes(String title, List<String> headings, boolean bare, List<List<Long>> steps) {
-        static Wishes of(String title) {
-            return new Wishes(title, List.of(), false, List.of());
-        }
-    }
+    record Wishes(String title, List<String> headings, boolean bare, List<List<Long>> steps) {}
 
-    DiagramSlide(Report report, List<DiagramPicture> pictures, Wishes wishes) {
+    DiagramSlide(Report report, List<MessageDiagram> diagrams, Wishes wishes) {
         this.report = report;
-        this.pictures = pictures;
+        this.pictures = diagrams.stream().map(DiagramPicture::new).toList();
         this.variants = pictures.stream().map(DiagramPicture::judged).toList();
         this.wishes = wishes;
         for (int i = 0; i < 2 && variants.size() == 2; i++) {
@@ -76,7 +72,7 @@ public final class DiagramSlide {
     public static List<String> footnotes(List<MessageDiagram> diagrams) {
         List<DiagramPicture> pictures =
                 diagrams.stream().map(DiagramPicture::new).toList();
-        DiagramRow row = new DiagramRow(pictures, new ValueColours(List.of()), any -> true, false);
+        DiagramRow row = new DiagramRow(pictures, ValueColours.NONE, any -> true, false);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < diagrams.size(); i++) {
             String where = diagrams.size() > 1
@@ -86,6 +82,16 @@ public final class DiagramSlide {
         }
         lines.add("Legend: " + row.legend());
         return lines;
+    }
+
+    /** The name of its first variant. */
+    String variant() {
+        return variants.get(0).variant().name();
+    }
+
+    /** Whether its halves differ in more than their verdicts. */
+    boolean differs() {
+        return !pictures.get(0).content().equals(pictures.get(1).content());
     }
 
     /** For each lane, the values that it shows in turn. */

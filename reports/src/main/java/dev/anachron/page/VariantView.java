@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.picture.view.ValueColours;
+
 import dev.anachron.answer.ResultSentences;
 import dev.anachron.answer.Story;
 import dev.anachron.answer.VariantHeadline;
@@ -269,7 +271,7 @@ public record VariantView(
      * @param scene the number and context of the section
      * @param films converts a film into the text for the page
      */
-    static VariantView of(Judged judged, Scene scene, Report report, Function<Film, String> films) {
+    static VariantView of(Judged judged, Scene scene, Report report, Function<Film, String> films, ValueColours colours) {
         RunSummary summary = report.summary();
 
         TimeSpan reference = summary.focus(report.main())
@@ -289,7 +291,7 @@ public record VariantView(
         ParallelResults<String, Timeline> filmAndTimeline = new ParallelResults<>(
                 () -> films.apply(recording.film()), () -> timeline(judged, focus, reference));
 
-        SummaryPicture steps = FirstPicture.ofSteps(judged, recording, summary);
+        SummaryPicture steps = FirstPicture.ofSteps(judged, recording, summary, colours);
         return new VariantView(
                 VariantRow.of(
                         judged,
@@ -310,7 +312,7 @@ public record VariantView(
                 judged.measures().stream().map(MeasureView::of).toList(),
                 judged.run().trace().hash(),
                 filmAndTimeline.first(),
-                FirstPicture.of(judged, recording, summary, steps),
+                FirstPicture.of(judged, recording, summary, steps, colours),
                 new ScriptPicture(steps),
                 Lesson.of(
                         judged,

@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.picture.view.ValueColours;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Answer;
@@ -314,7 +316,7 @@ class StoriesAreTrueTest {
             Film film = FilmRecorder.record(
                             watched, HighlightSelector.withoutVerdicts(watched, 0, FILMED_EVENTS))
                     .film();
-            StepDiagram.of(watched, null, film)
+            StepDiagram.of(watched, null, film, ValueColours.NONE)
                     .ifPresent(table -> new StepRowAuditor(watched, sentences).audit(table.wide()));
         }
     }

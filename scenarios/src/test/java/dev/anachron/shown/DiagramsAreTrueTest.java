@@ -142,7 +142,7 @@ class DiagramsAreTrueTest {
                             .finding());
             for (MessageDiagram half : halves) {
                 Drawing drawing = DiagramRow.alone(
-                        new DiagramPicture(half), new ValueColours(List.of()), "", HALF, 420);
+                        new DiagramPicture(half), ValueColours.NONE, "", HALF, 420);
                 new Check("half " + half.judged().variant().name(), half, drawing, wrong).all();
             }
             new Check(

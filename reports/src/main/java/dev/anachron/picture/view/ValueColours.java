@@ -18,24 +18,41 @@ import java.util.stream.Stream;
 
 /** Gives each value one colour for all pictures of a run. A value is spelled with its object, as in {@code x=3}. */
 public final class ValueColours {
+    public static final ValueColours NONE = new ValueColours(List.of(), List.of());
+
     /** The first values of a script are enough, since only a short one has a table of steps. */
     private static final int OF_SCRIPT = 200;
 
     private final Map<String, Role> colours = new LinkedHashMap<>();
 
-    /** The values of a script get their colours in turn, so that each picture finds the same ones. */
-    public ValueColours(List<Judged> variants) {
-        for (Judged judged : variants) {
-            Stream<String> written = judged.variant().setup().script().stream()
-                    .flatMap(step -> step.command() instanceof Command.Write write
-                            ? Stream.of(text(write.key(), write.value()))
-                            : Stream.empty());
-            Stream<String> held = judged.run().states().values().stream()
-                    .limit(OfferedLoad.hasWorkload(judged) ? 0 : OF_SCRIPT)
-                    .filter(one -> one.value() != null && !Value.isEmpty(one.value()))
-                    .map(one -> text(one.key(), Objects.requireNonNull(one.value())));
-            Stream.concat(written.limit(OF_SCRIPT), held).forEach(this::of);
+    /**
+     * Colours the values so that neighbours differ.
+     *
+     * @param variants those whose scripts may have a table of steps
+     * @param lanes for each lane of all diagrams, the values that it shows in turn
+     */
+    public ValueColours(List<Judged> variants, List<List<String>> lanes) {
+        Map<String, List<String>> neighbours = new LinkedHashMap<>();
+        for (List<String> lane : Stream.concat(variants.stream().flatMap(ValueColours::held), lanes.stream()).toList()) {
+            for (int i = 0; i < lane.size(); i++) {
+                neighbours
+                        .computeIfAbsent(lane.get(i), first -> new ArrayList<>())
+                        .addAll(lane.subList(Math.max(0, i - 1), Math.min(lane.size(), i + 2)));
+            }
         }
+        neighbours.forEach((value, beside) -> colours.put(value, unlike(beside)));
+    }
+
+    /** For each object at each node, the values that it had during a script. */
+    private static Stream<List<String>> held(Judged judged) {
+        Map<List<Object>, List<String>> byPlace = new LinkedHashMap<>();
+        judged.run().states().values().stream()
+                .limit(OfferedLoad.hasWorkload(judged) ? 0 : OF_SCRIPT)
+                .forEach(one -> Stream.ofNullable(one.value())
+                        .filter(value -> !Value.isEmpty(value))
+                        .forEach(value -> byPlace.computeIfAbsent(List.of(one.node(), one.key()), first -> new ArrayList<>())
+                                .add(text(one.key(), value))));
+        return byPlace.values().stream();
     }
 
     public static String text(String key, Value value) {
@@ -45,22 +62,10 @@ public final class ValueColours {
                         .text();
     }
 
-    /** Colours the values that follow each other on these lanes, so that neighbours differ. */
-    public void separate(List<List<String>> lanes) {
-        Map<String, List<String>> neighbours = new LinkedHashMap<>();
-        for (List<String> lane : lanes) {
-            for (int i = 0; i < lane.size(); i++) {
-                neighbours
-                        .computeIfAbsent(lane.get(i), first -> new ArrayList<>())
-                        .addAll(lane.subList(Math.max(0, i - 1), Math.min(lane.size(), i + 2)));
-            }
-        }
-        neighbours.forEach((value, beside) -> colours.putIfAbsent(value, unlike(beside)));
-    }
-
+    /** A value that no lane shows gets its colour from its text. */
     public Role of(String value) {
-        colours.putIfAbsent(value, unlike(List.of()));
-        return Objects.requireNonNull(colours.get(value));
+        return colours.getOrDefault(
+                value, Role.OF_VALUES.get(Math.floorMod(value.hashCode(), Role.OF_VALUES.size())));
     }
 
     /** The next colour in turn that none of these values has. */

@@ -56,20 +56,12 @@ final class SlideLines {
         Judged main = report.main();
         Path own = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
         if (Files.exists(folder.resolve("charts").resolve(MessageSlides.SIDE_BY_SIDE + ".png"))
-                && Cure.of(report)
-                        .filter(pair ->
-                                pair.failure().isCrowded() || pair.cure().isCrowded())
-                        .isPresent()) {
+                && MessageSlides.isPairCrowded(report)) {
             return Optional.of(MessageSlides.SIDE_BY_SIDE);
         }
         return Optional.of(MessageSlides.MESSAGES)
                 .filter(name -> Files.exists(own.resolve("charts").resolve(name + ".png"))
-                        && MessageDiagram.within(
-                                        MessageDiagram.ARROWS,
-                                        main,
-                                        DiagramChoice.of(main, report.summary()),
-                                        DiagramChoice.essential(main, report.summary()))
-                                .isCrowded());
+                        && MessageDiagram.of(main, report.summary()).isCrowded());
     }
 
     /** The files of its steps, and the footnotes that a bare picture lacks. */
