@@ -464,7 +464,7 @@ class DiagramsAreTrueTest {
             }
         }
 
-        /** Each request has a text of its own beside its client's lane. */
+        /** Each request has a text of its own, in one of the two rows beside its client's lane. */
         void requests() {
             DiagramWords words = new DiagramWords(diagram);
             List<Text> free = new ArrayList<>(drawing.texts());
@@ -472,7 +472,7 @@ class DiagramsAreTrueTest {
                 boolean found = free.stream()
                         .filter(text -> words.of(request).contains(text.words())
                                 && Math.abs(text.at().y() - y(request.client().owner()))
-                                        < 30 * scale())
+                                        < 39 * scale())
                         .min(Comparator.comparingDouble(text -> text.at().x()))
                         .map(free::remove)
                         .orElse(false);

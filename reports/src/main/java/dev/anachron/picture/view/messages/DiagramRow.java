@@ -43,7 +43,7 @@ public final class DiagramRow {
     /** The room for texts above the first lane, and for texts and times below the last. */
     private static final double ABOVE = 26;
 
-    private static final double BELOW = 44;
+    private static final double BELOW = 40;
 
     private final List<Half> halves = new ArrayList<>();
     private final List<List<String>> footnotes = new ArrayList<>();
@@ -106,6 +106,7 @@ public final class DiagramRow {
 
     private double head() {
         return ABOVE
+                + secondRow(0)
                 + DiagramSheet.FAULT_ROW
                         * halves.stream()
                                 .mapToInt(one -> one.faults().size())
@@ -113,9 +114,23 @@ public final class DiagramRow {
                                 .orElse(0);
     }
 
+    private double foot() {
+        return BELOW + secondRow(halves.get(0).lanes().lastRow());
+    }
+
+    /** The room for a second row of texts, if the client in this row has several requests. */
+    private double secondRow(double row) {
+        boolean several = halves.stream()
+                .anyMatch(half -> half.picture().diagram.requests().stream()
+                                .filter(one -> half.lanes().row(one.client().owner()) == row)
+                                .count()
+                        > 1);
+        return several ? 18 : 0;
+    }
+
     /** The height that it needs before its type grows. */
     public double leastHeight() {
-        return head() + LEAST_STEP * halves.get(0).lanes().lastRow() + BELOW;
+        return head() + LEAST_STEP * halves.get(0).lanes().lastRow() + foot();
     }
 
     /** The largest of these ascending factors at which the lanes fit, every text stays as it is, and hardly more are crossed. */
@@ -154,7 +169,7 @@ public final class DiagramRow {
 
     private DiagramSheet sheet(Half half, Box each, double scale, long untilNanos) {
         double height = each.height() / scale;
-        Box lanes = new Box(0, head(), each.width() / scale, height - head() - BELOW);
+        Box lanes = new Box(0, head(), each.width() / scale, height - head() - foot());
         return new DiagramSheet(half, lanes, height, untilNanos);
     }
 
@@ -235,16 +250,19 @@ public final class DiagramRow {
     }
 
     private String leftOut() {
-        String parts = halves.stream()
-                .map(one -> one.picture().diagram.leftOut().text())
-                .filter(text -> !text.isEmpty())
-                .distinct()
-                .collect(Collectors.joining("; "));
+        List<String> each = halves.stream().map(one -> one.picture().diagram.leftOut().text()).toList();
+        boolean alike = each.stream().distinct().count() == 1;
+        String parts = alike
+                ? each.get(0)
+                : Stream.of(0, 1)
+                        .filter(i -> !each.get(i).isEmpty())
+                        .map(i -> each.get(i) + (i == 0 ? " (left)" : " (right)"))
+                        .collect(Collectors.joining("; "));
         boolean moreFaults = halves.stream()
                 .anyMatch(one -> faultRows(one.picture(), one.lanes()).count() > FAULTS_AT_MOST);
         return (parts.isEmpty()
                         ? "Other messages are left out."
-                        : "Left out: " + parts + ", and other messages.")
+                        : "Left out: " + parts + ", and all that decided nothing.")
                 + (moreFaults ? " Not all faults are shown." : "");
     }
 }
