@@ -234,6 +234,24 @@ class AimedSlidesTest {
         assertThat(chart("slide-1.png")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @CsvSource({"outage-only, Two variants", "lost-update, Failure and cure"})
+    void aStackedPairIsNamedAndDrawnAgain(String name, String label) throws IOException {
+        Ran ran = Ran.of(
+                "run",
+                "src/test/resources/dev/anachron/shown/stacked-" + name + ".yaml",
+                "--charts",
+                "side-by-side",
+                "--svg",
+                "--out",
+                out());
+        assertThat(ran.out()).contains(label + ": " + chart("side-by-side.png"));
+        String first = Files.readString(chart("side-by-side.svg"));
+        Files.delete(chart("side-by-side.svg"));
+        Ran.of("report", out(), "--charts", "side-by-side", "--svg");
+        assertThat(chart("side-by-side.svg")).hasContent(first);
+    }
+
     @Test
     void aSlideOfAVariantThatDoesNotRunIsLeftOut() throws IOException {
         Ran ran = run(file(VARIANTS + "slides: [{ state: 1s }]"), "--variant", "slow");

@@ -133,20 +133,19 @@ class DiagramCasesTest {
 
     @Test
     void halvesThatAreAlikeDoNotStandSideBySide() throws Exception {
-        // The transactions differ only in a last step, for which a label has no room.
+        // The messages are the same, but one read begins just before the write is acknowledged.
         Shown shown = Shown.of("""
-                duration: 300ms
-                cluster: { protocol: transactions, nodes: [db], settings: { isolation: snapshot-isolation, initially: 1 } }
-                network: { latency: 1ms }
-                clients: [{ name: alice }, { name: bob }]
+                duration: 1s
+                cluster: { protocol: quorum, nodes: 2, settings: { read-quorum: 1, write-quorum: 1 } }
+                network: { latency: 10ms, links: { n1->n2: 300ms, n2->n1: 300ms } }
+                clients: [{ name: ann, sees: n1 }, { name: bob, sees: n2 }]
                 script:
-                  - { at: 10ms, client: alice, transaction: [read alice, read bob, only if sum >= 2, write alice=0] }
-                  - { at: 11ms, client: bob, transaction: [read alice, read bob, only if sum >= 2, write note=0, write bob=0] }
-                expect: { serializable: violated }
+                  - { at: 100ms, client: ann, write: { x: 1 } }
+                  - { at: 121ms, client: bob, read: x }
+                  - { at: 800ms, client: bob, read: x }
+                expect: { linearizable: violated }
                 variants:
-                  apart:
-                    script.2.transaction: [read alice, read bob, only if sum >= 2, write note=0]
-                    expect: { serializable: holds }
+                  earlier: { script.2.at: 119ms, expect: { linearizable: holds } }
                 """);
         assertThat(Cure.of(shown.report())).isPresent();
         assertThat(sideBySide(shown.page())).isEmpty();

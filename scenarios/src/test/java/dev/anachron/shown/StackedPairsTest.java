@@ -2,32 +2,151 @@ package dev.anachron.shown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Sample;
+import dev.anachron.library.Library;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Text;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which pair a run gets, and whether its first picture shows what the answer names. */
 class StackedPairsTest {
+    private static final List<String> OUTAGES = List.of(
+            "arbiter",
+            "cap-partition",
+            "dead-server-cleanup",
+            "flapping-leader",
+            "flp",
+            "one-way-link",
+            "rejoining-node",
+            "split-vote",
+            "who-counts");
+    private static final List<String> SCHEDULES = List.of(
+            "blocked-coordinator",
+            "commit-wait",
+            "long-fork",
+            "names-of-levels",
+            "read-only-anomaly",
+            "write-skew");
+
     @ParameterizedTest
     @CsvSource({"outage-only, no success for", "pre-vote-no-answer, 0 leader changes"})
     void halvesShareOneAxis(String name, String words) throws Exception {
         Drawing pair = slides(Shown.ofFile("stacked-" + name), "side-by-side").get(0);
         assertThat(Shown.words(pair)).contains(words);
-        assertThat(pair.texts().stream()
-                        .filter(text -> text.words().matches("[0-9.]+ s"))
-                        .collect(Collectors.groupingBy(
-                                text -> text.words() + text.at().x()))
+        hasOneAxis(pair);
+        isLegible(pair);
+    }
+
+    static List<String> names() {
+        return Sample.of(Stream.concat(OUTAGES.stream(), SCHEDULES.stream()).toList());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("names")
+    void inTheCatalogue(String name) throws Exception {
+        Drawing pair = pair(catalogue(name));
+        isLegible(pair);
+        if (SCHEDULES.contains(name)) {
+            assertThat(places(pair, text -> text.words().matches("T\\d \\(.*"), Text::words)
+                            .values())
+                    .isNotEmpty()
+                    .allMatch(heads -> heads.size() == 2);
+            return;
+        }
+        hasOneAxis(pair);
+        double left =
+                pair.texts().stream().mapToDouble(text -> text.at().x()).min().orElseThrow();
+        List<String> lanes = pair.texts().stream()
+                .filter(text -> text.at().x() == left && text.words().matches("[a-z]+\\d?"))
+                .sorted(Comparator.comparingDouble(text -> text.at().y()))
+                .map(Text::words)
+                .toList();
+        assertThat(lanes.subList(0, lanes.size() / 2))
+                .isNotEmpty()
+                .isEqualTo(lanes.subList(lanes.size() / 2, lanes.size()));
+    }
+
+    @Test
+    void aVariantWithAnotherFaultIsNoCure() throws Exception {
+        assertThat(Shown.words(pair(catalogue("one-way-link"))))
+                .contains("check-quorum")
+                .doesNotContain("cut-off");
+    }
+
+    @Test
+    void lanesWithoutLeadersAndFaultsAreNotStacked() throws Exception {
+        assertThat(Shown.words(pair(catalogue("duelling-proposers")))).contains("Prepare");
+    }
+
+    @Test
+    void aVariantThatDoesNotTestThePromiseIsNoCure() throws Exception {
+        assertThat(slides(Shown.ofFile("stacked-causal"), "side-by-side")).isEmpty();
+    }
+
+    @Test
+    void theCureOfALostUpdateShowsTheAbort() throws Exception {
+        assertThat(Shown.words(pair(Shown.ofFile("stacked-lost-update"))))
+                .containsSubsequence(
+                        "write sold = 2", "write sold = 2", "aborted", "write sold = 3");
+    }
+
+    @Test
+    void theAutomaticPairReturnsIfTheAimedOneNoLongerHolds() throws Exception {
+        Shown changed = Shown.ofFile("stacked-outage-said-twice", "network.latency=11ms");
+        assertThat(slides(changed, "slide-1")).doesNotContain(pair(changed));
+        assertThat(Shown.words(pair(changed))).contains("no success for");
+    }
+
+    private static void hasOneAxis(Drawing pair) {
+        assertThat(places(
+                                pair,
+                                text -> text.words().matches("\\d+(\\.\\d)? s"),
+                                text -> text.words() + text.at().x())
                         .values())
                 .isNotEmpty()
                 .allMatch(ticks -> ticks.size() == 2);
-        for (Text text : pair.texts()) {
-            assertThat(text.box().right()).isLessThan(pair.width());
-            assertThat(text.box().bottom()).isLessThan(pair.height());
+    }
+
+    private static Map<String, List<Text>> places(
+            Drawing pair, Predicate<Text> kind, Function<Text, String> key) {
+        return pair.texts().stream().filter(kind).collect(Collectors.groupingBy(key));
+    }
+
+    private static void isLegible(Drawing pair) {
+        List<Text> texts = pair.texts();
+        for (int i = 0; i < texts.size(); i++) {
+            Box box = texts.get(i).box();
+            assertThat(box.x() >= 0
+                            && box.y() >= 0
+                            && box.right() <= pair.width()
+                            && box.bottom() <= pair.height())
+                    .as("'%s' is on the sheet", texts.get(i).words())
+                    .isTrue();
+            assertThat(texts.subList(0, i))
+                    .as(texts.get(i).words())
+                    .noneMatch(other -> other.box().overlaps(box));
         }
+    }
+
+    private static Shown catalogue(String name) throws Exception {
+        return Shown.of(new Library().find(name).text());
+    }
+
+    private static Drawing pair(Shown shown) {
+        return slides(shown, "side-by-side").get(0);
     }
 
     @Test

@@ -63,28 +63,46 @@ public final class TransactionStories {
         }
         TransactionSteps steps = steps(run);
         if (!new AbortStory(steps).tellCommonest()) {
-            BlockingStory blocking = new BlockingStory(steps);
-            blocking.longest(steps.index.all()).ifPresent(blocking::tell);
-            steps.index
-                    .all()
-                    .filter(one -> one.first(Inquired.class).isPresent()
-                            || (run.history().operations().size() == 1
-                                    && one.all(Voted.class).count() > 1))
-                    .limit(1)
-                    .forEach(one -> LostCommitStory.tellCommit(one, steps));
-            steps.offer(steps.index
-                    .all()
-                    .flatMap(one -> Stream.concat(one.all(Executed.class), one.commit().stream())));
-            steps.index
-                    .all()
-                    .forEach(one -> steps.offer(Stream.of(
-                                    one.all(Snapshot.class),
-                                    AbortStory.statements(one),
-                                    one.all(CommitWait.class),
-                                    one.commit().stream())
-                            .flatMap(some -> some)));
+            tellWaits(steps.index.all().toList(), steps);
+            offerSteps(steps.index.all().toList(), steps);
         }
         return steps.end();
+    }
+
+    /** How these transactions ran, with their first abort or else their longest wait. */
+    public static List<Claim> ofTransactions(List<Operation> some, Dossier run) {
+        TransactionSteps steps = steps(run);
+        List<TransactionAttempt> attempts =
+                some.stream().flatMap(steps.index::attempts).toList();
+        attempts.forEach(one -> one.commit().ifPresent(steps::tell));
+        attempts.stream()
+                .filter(one -> one.abort().isPresent())
+                .findFirst()
+                .ifPresentOrElse(new AbortStory(steps)::tell, () -> tellWaits(attempts, steps));
+        offerSteps(attempts, steps);
+        return steps.end();
+    }
+
+    private static void tellWaits(List<TransactionAttempt> attempts, TransactionSteps steps) {
+        BlockingStory blocking = new BlockingStory(steps);
+        blocking.longest(attempts.stream()).ifPresent(blocking::tell);
+        attempts.stream()
+                .filter(one -> one.first(Inquired.class).isPresent()
+                        || (steps.run.history().operations().size() == 1
+                                && one.all(Voted.class).count() > 1))
+                .limit(1)
+                .forEach(one -> LostCommitStory.tellCommit(one, steps));
+    }
+
+    private static void offerSteps(List<TransactionAttempt> attempts, TransactionSteps steps) {
+        steps.offer(attempts.stream()
+                .flatMap(one -> Stream.concat(one.all(Executed.class), one.commit().stream())));
+        attempts.forEach(one -> steps.offer(Stream.of(
+                        one.all(Snapshot.class),
+                        AbortStory.statements(one),
+                        one.all(CommitWait.class),
+                        one.commit().stream())
+                .flatMap(some -> some)));
     }
 
     /** The transactions of a short run get their numbers at once, so that these do not depend on the first story. */

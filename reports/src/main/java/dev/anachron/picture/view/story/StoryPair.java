@@ -1,8 +1,10 @@
 package dev.anachron.picture.view.story;
 
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.TransactionClaim.OfTransaction;
 import dev.anachron.explain.transaction.TransactionStories;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
@@ -10,10 +12,12 @@ import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Rivals;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Subjects;
+import dev.anachron.spi.RoleKind;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The pictures of a failure and its cure that show the same event: two outages, or two schedules. */
 public sealed interface StoryPair {
@@ -23,10 +27,9 @@ public sealed interface StoryPair {
     /** There is no pair for other kinds of pictures, whose cure would show another event. */
     static Optional<StoryPair> of(Rivals two, RunSummary summary) {
         List<Claim> bad = story(two.failure(), summary);
-        List<Claim> good = story(two.cure(), summary);
         return two.failure().hasTransactions() || two.cure().hasTransactions()
-                ? Schedules.of(two, bad, good)
-                : Outages.of(two, bad, good);
+                ? Schedules.of(two, bad)
+                : Outages.of(two, bad, story(two.cure(), summary));
     }
 
     private static List<Claim> story(Judged judged, RunSummary summary) {
@@ -35,30 +38,36 @@ public sealed interface StoryPair {
                 .orElse(List.of());
     }
 
-    /** The same transactions of a script. */
+    /** The same transactions of a script. Those of a workload differ between runs. */
     record Schedules(Rivals two, List<Claim> bad, List<Claim> good) implements StoryPair {
-        private static Optional<StoryPair> of(Rivals two, List<Claim> bad, List<Claim> good) {
+        private static Optional<StoryPair> of(Rivals two, List<Claim> bad) {
             if (OfferedLoad.hasWorkload(two.failure()) || OfferedLoad.hasWorkload(two.cure())) {
                 return Optional.empty();
             }
-            return stories(two.failure(), bad)
-                    .findFirst()
-                    .flatMap(first -> stories(two.cure(), good)
-                            .filter(second -> transactions(second).containsAll(transactions(first)))
-                            .findFirst()
-                            .map(second -> new Schedules(two, first, second)));
+            List<Operation> same = new ArrayList<>();
+            transactions(bad)
+                    .forEach(one -> two.cure().run().history().operations().stream()
+                            .filter(its ->
+                                    its.client().owner().equals(one.client().owner())
+                                            && its.command().equals(one.command())
+                                            && !same.contains(its))
+                            .min(Comparator.comparingLong(
+                                    its -> Math.abs(its.invokedNanos() - one.invokedNanos())))
+                            .ifPresent(same::add));
+            List<Claim> good =
+                    TransactionStories.ofTransactions(same, two.cure().dossier());
+            return !same.isEmpty()
+                            && same.size() == transactions(bad).size()
+                            && transactions(good).containsAll(same)
+                    ? Optional.of(new Schedules(two, bad, good))
+                    : Optional.empty();
         }
 
-        private static Stream<List<Claim>> stories(Judged judged, List<Claim> own) {
-            return Stream.of(own, TransactionStories.ofScript(judged.dossier()))
-                    .filter(story -> !transactions(story).isEmpty());
-        }
-
-        private static List<List<Object>> transactions(List<Claim> story) {
-            return story.stream()
-                    .filter(OfTransaction.class::isInstance)
-                    .map(claim -> ((OfTransaction) claim).operation())
-                    .map(one -> List.<Object>of(one.client().owner(), one.command()))
+        private static List<Operation> transactions(List<Claim> story) {
+            return new Claims(story)
+                    .all(OfTransaction.class)
+                    .map(OfTransaction::operation)
+                    .distinct()
                     .toList();
         }
 
@@ -77,6 +86,13 @@ public sealed interface StoryPair {
                     .or(() -> Optional.of(two.failure().dossier())
                             .filter(run -> Subjects.isOfWholeRun(two.subject()))
                             .map(OutageScene::ofWholeRun))
+                    // Without faults, leaders and candidates, nothing would show why clients
+                    // waited.
+                    .filter(first -> !first.part().timeline().faults().isEmpty()
+                            || first.part().timeline().roles().stream()
+                                    .anyMatch(role -> role.leads()
+                                            || (role.role().stands()
+                                                    && role.role().kind() != RoleKind.PROPOSER)))
                     .flatMap(first -> of(
                             first,
                             OutageScene.told(two.cure(), good)
