@@ -1,11 +1,13 @@
 @import dev.anachron.page.PageView
 @import dev.anachron.picture.render.Svg
 @param PageView page
-@if(!page.slides().of("").isEmpty())
-<section id="slides" class="run-part">
-<h2>Slides</h2>
-@for(var one : page.slides().of(""))
+!{var slides = page.slides().onPage();}
+@if(!slides.isEmpty())
+<section id="slides">
+<details class="fold"><summary><h2>Slides</h2></summary>
+@for(var one : slides)
 <figure>$unsafe{Svg.render(one.slide().drawing(), one.name())}</figure>
 @endfor
+</details>
 </section>
 @endif

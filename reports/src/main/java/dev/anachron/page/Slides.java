@@ -4,6 +4,7 @@ import dev.anachron.picture.view.Slide;
 import dev.anachron.report.messages.SlideContent;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The slides of a result besides those of its first picture and its steps. */
 public record Slides(List<Named> all) {
@@ -15,7 +16,30 @@ public record Slides(List<Named> all) {
      * @param variant the variant in whose folder the file is; empty for the folder of the result
      * @param mermaid its arrows as Mermaid text; empty if no such file is written
      */
-    public record Named(String name, String variant, Slide slide, String mermaid) {}
+    public record Named(String name, String variant, Slide slide, String mermaid, Aim aim) {
+        public Named(String name, String variant, Slide slide, String mermaid) {
+            this(name, variant, slide, mermaid, Aim.HOLDS);
+        }
+
+        Named holding(boolean holds) {
+            return new Named(name, variant, slide, mermaid, holds ? Aim.HOLDS : Aim.OUTDATED);
+        }
+    }
+
+    /** Whether a slide shows what its author aimed it at. */
+    public enum Aim {
+        HOLDS,
+        OUTDATED
+    }
+
+    /** The whole slides that still hold. An aimed pair that is also the side-by-side picture comes once. */
+    public List<Named> onPage() {
+        List<Named> held = aimed().stream().filter(one -> one.aim == Aim.HOLDS).toList();
+        Stream<Named> pair = of("").stream()
+                .filter(one -> one.name.equals(MessageSlides.SIDE_BY_SIDE))
+                .filter(one -> held.stream().noneMatch(own -> own.slide.equals(one.slide)));
+        return Stream.concat(pair, held.stream()).toList();
+    }
 
     /** Those that the scenario asks for. */
     public List<Named> aimed() {

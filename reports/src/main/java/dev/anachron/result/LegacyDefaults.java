@@ -48,6 +48,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(Overview.class, Overview.NONE),
             Map.entry(Slide.OfPicture.class, Slide.OfPicture.NONE),
             Map.entry(Slides.class, Slides.NONE),
+            Map.entry(Slides.Aim.class, Slides.Aim.HOLDS),
             Map.entry(SetupValue.Topic.class, SetupValue.Topic.OTHER),
             Map.entry(SetUpLine.class, SetUpLine.NONE),
             Map.entry(SetUpLine.OfVariants.class, SetUpLine.OfVariants.NONE),

@@ -210,6 +210,22 @@ class AimedSlidesTest {
     }
 
     @Test
+    void thePageFoldsItsSlidesAndOmitsThoseOfAnotherRun() throws IOException {
+        String file = file("slides: [{ title: All agree, arrows: ann 1s }]");
+        Path page = Path.of(out(), "report.html");
+        run(file);
+        assertThat(Files.readString(page))
+                .containsSubsequence(
+                        "id=\"variant-1\"", "<details class=\"fold\"><summary><h2>Slides");
+        run(file, "--seed", "2");
+        String html = Files.readString(page);
+        assertThat(html).doesNotContain("id=\"slides\"");
+        assertThat(chart("slide-1.png")).exists();
+        Ran.of("report", out());
+        assertThat(page).hasContent(html);
+    }
+
+    @Test
     void aChangeMayRemoveAClient() throws IOException {
         Ran ran = run(
                 file("slides: [{ arrows: end 1s }]"),

@@ -48,7 +48,9 @@ function stepsOf(stage) {
   const asked = questions(stage);
   const first = asked[0] ?? { film: stage.film, stop: 0 };
   const calm = Math.max(0, Math.min(first.stop, ...first.film.faults.map(fault => fault.atNanos - 1)));
-  const say = asked.length === 0 ? 'There is nothing to predict in this variant.' : document.querySelector('header.answer').getAttribute('data-opening');
+  const setUp = document.querySelectorAll(`header.answer > .set-up-line, #${first.film.anchor} > .set-up-line`);
+  const say = asked.length === 0 ? 'There is nothing to predict in this variant.'
+    : document.querySelector('header.answer').getAttribute('data-opening') || Array.from(setUp, line => line.textContent).join(' · ');
   return [{ film: first.film.number, from: calm, to: calm, term: 'The set-up', say },
     ...asked.map(({ film, stop, at, ask, choices, right, reveal }, i) => {
       const story = asked[i + 1]?.film === film ? null : document.querySelector(`#${film.anchor} > .about`);

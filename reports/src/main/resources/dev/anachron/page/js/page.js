@@ -250,6 +250,10 @@ function lands(signal) {
       history.pushState(null, '', link.hash);
       const place = link.matches('.watch, .skip') && target.querySelector('.tale') || target;
       go(target, link.closest('.remedies') ? null : place);
+      if (link.matches('.watch, .skip')) {
+        place.setAttribute('tabindex', '-1');
+        place.focus({ preventScroll: true });
+      }
     }
   }, { signal });
   addEventListener('hashchange', () => {

@@ -147,8 +147,13 @@ export function addStory(section, film, stage, signal) {
         item.removeAttribute('aria-current');
       }
     });
+    const focused = document.activeElement;
     back.disabled = current <= 0;
     next.disabled = current === items.length - 1;
+    // A disabled button would drop the focus.
+    if ([back, next].some(one => one === focused && one.disabled)) {
+      items[Math.max(0, current)].focus({ preventScroll: true });
+    }
     count.textContent = (current + 1) + ' of ' + items.length;
   }
 
