@@ -51,4 +51,10 @@ final class Captions {
                 told.result(),
                 Parties.of(told.parties()));
     }
+
+    /** The story of a variant, with a warning if it may be false of this run. */
+    static String story(Scenario scenario, Scenario.Variant variant) {
+        String outdated = scenario.told().outdatedStories().get(variant.name());
+        return outdated == null ? variant.story() : "Before the change: " + outdated;
+    }
 }

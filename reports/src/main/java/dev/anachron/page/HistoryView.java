@@ -80,6 +80,7 @@ public final class HistoryView {
                         judged,
                         List.of(judged),
                         ANCHOR,
+                        "",
                         answer.explained().checker(),
                         answer.mark()),
                 counts(),

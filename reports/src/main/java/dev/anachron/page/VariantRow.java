@@ -70,7 +70,7 @@ public record VariantRow(
         if (!distinction.phrases().isEmpty()) {
             return distinction.sentence();
         }
-        return changes.isEmpty() ? "The set-up as written." : String.join("; ", changes);
+        return changes.isEmpty() ? "The base set-up." : String.join("; ", changes);
     }
 
     /** The first sentences of the story. */
@@ -105,11 +105,11 @@ public record VariantRow(
 
     /** @param all the table's variants; if one shows its outages, all do, since an empty cell would read as no outage */
     static VariantRow of(
-            Judged judged, List<Judged> all, String anchor, String promise, VariantHeadline mark) {
+            Judged judged, List<Judged> all, String anchor, String story, String promise, VariantHeadline mark) {
         return new VariantRow(
                 anchor,
                 judged.variant().name(),
-                judged.variant().story(),
+                story,
                 judged.variant().changes(),
                 judged.vacuity(),
                 promises(judged),

@@ -297,6 +297,7 @@ public record VariantView(
                         judged,
                         report.variants(),
                         scene.anchor(),
+                        Captions.story(report.scenario(), judged.variant()),
                         summary.promise(),
                         VariantHeadline.ofCard(judged, report)),
                 story(judged, summary),

@@ -320,7 +320,7 @@ public final class ScenarioLoader {
                 tags,
                 seed,
                 variants.all,
-                toReaders.after(variants.changed, variants.unanswered));
+                toReaders.after(variants.changed, variants.unanswered).withOutdated(variants.outdatedStories));
         Mapping kept = told.within(root);
         // A result must not pass a changed set-up off as the author's.
 
@@ -392,6 +392,7 @@ public final class ScenarioLoader {
         final SortedMap<String, String> drawnYamls = new TreeMap<>();
         final List<String> changed = new ArrayList<>();
         final List<String> unanswered = new ArrayList<>();
+        final SortedMap<String, String> outdatedStories = new TreeMap<>();
     }
 
     private Variants variants(
@@ -434,6 +435,9 @@ public final class ScenarioLoader {
                     }
                 }
                 String story = plan.isBase() ? baseStory : story(plan);
+                if (changed && !story.isEmpty()) {
+                    variants.outdatedStories.put(plan.name(), story);
+                }
                 variants.all.add(new Variant(
                         plan.name(),
                         changed ? "" : story,

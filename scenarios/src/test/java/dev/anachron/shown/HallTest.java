@@ -156,6 +156,16 @@ class HallTest {
     }
 
     @Test
+    void aChangedVariantKeepsItsStoryWithAWarning() throws Exception {
+        String yaml = pair(REVEAL).replace("read-index: {", "read-index: { story: It asks a majority.,");
+        assertThat(Shown.of(yaml).variant("read-index").row().about()).isEqualTo("It asks a majority.");
+        Shown changed = Shown.of(yaml, "network.latency=11ms");
+        assertThat(changed.variant("read-index").row().about())
+                .isEqualTo("Before the change: It asks a majority.");
+        assertThat(changed.variant("local").row().about()).doesNotContain("as written");
+    }
+
+    @Test
     void typeGrowsToEighteenPoints() throws Exception {
         Drawing drawing = slide(Shown.ofFile("colours-swap"), "slide-2");
         double points = texts(drawing, "Get x").get(0).lettering().size() * 960 / drawing.width();

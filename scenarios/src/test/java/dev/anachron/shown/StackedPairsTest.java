@@ -92,8 +92,8 @@ class StackedPairsTest {
     }
 
     @Test
-    void aVariantThatDoesNotTestThePromiseIsNoCure() throws Exception {
-        assertThat(slides(Shown.ofFile("stacked-causal"), "side-by-side")).isEmpty();
+    void aCausalViolationStandsBesideItsCure() throws Exception {
+        assertThat(Shown.words(pair(Shown.ofFile("stacked-causal")))).contains("read link", "read photo");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.anachron.scenario;
 
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 import java.util.List;
 
 /**
@@ -12,6 +16,7 @@ import java.util.List;
  *     written has an empty name
  * @param unanswered those of them of which the answer may be false
  * @param slides the pictures that the author asks for
+ * @param outdatedStories the stories of the changed variants, by their names
  */
 public record Told(
         List<Sentence> answer,
@@ -19,7 +24,8 @@ public record Told(
         List<Question> questions,
         List<String> changed,
         List<String> unanswered,
-        List<AimedSlide> slides) {
+        List<AimedSlide> slides,
+        SortedMap<String, String> outdatedStories) {
     public static final Told NOTHING = new Told(List.of(), "", List.of());
 
     public Told {
@@ -28,6 +34,23 @@ public record Told(
         changed = List.copyOf(changed);
         unanswered = List.copyOf(unanswered);
         slides = List.copyOf(slides);
+        outdatedStories = Collections.unmodifiableSortedMap(new TreeMap<>(outdatedStories));
+    }
+
+    /** The texts without outdated stories. */
+    public Told(
+            List<Sentence> answer,
+            String about,
+            List<Question> questions,
+            List<String> changed,
+            List<String> unanswered,
+            List<AimedSlide> slides) {
+        this(answer, about, questions, changed, unanswered, slides, new TreeMap<>());
+    }
+
+    /** These texts with the stories that changed variants had. */
+    public Told withOutdated(SortedMap<String, String> stories) {
+        return new Told(answer, about, questions, changed, unanswered, slides, stories);
     }
 
     /** The texts without slides. */
