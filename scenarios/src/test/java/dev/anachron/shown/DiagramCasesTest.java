@@ -135,6 +135,7 @@ class DiagramCasesTest {
     void halvesThatAreAlikeDoNotStandSideBySide() throws Exception {
         // The messages are the same, but one read begins just before the write is acknowledged.
         Shown shown = Shown.of("""
+                about: linearizable
                 duration: 1s
                 cluster: { protocol: quorum, nodes: 2, settings: { read-quorum: 1, write-quorum: 1 } }
                 network: { latency: 10ms, links: { n1->n2: 300ms, n2->n1: 300ms } }
