@@ -54,6 +54,9 @@ final class MermaidText {
                         + "\n");
             }
             waiting.forEach(request -> text.append(note(request, words, parties)));
+            String leftOut = diagrams.get(i).leftOut().text();
+            text.append("    Note over p0,p" + (parties.size() - 1) + ": "
+                    + escaped("Left out: " + (leftOut.isEmpty() ? "" : leftOut + ", and ") + "other messages.") + "\n");
         }
         return text.toString();
     }

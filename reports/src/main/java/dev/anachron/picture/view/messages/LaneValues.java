@@ -1,0 +1,138 @@
+package dev.anachron.picture.view.messages;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.lost.Losses;
+import dev.anachron.history.Operation;
+import dev.anachron.player.HeldSpans;
+import dev.anachron.report.Judged;
+import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.messages.Cause;
+import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.report.messages.Shortening;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The values that the lanes of a diagram show: those that a drawn request or sender had, or that make a request wrong. */
+final class LaneValues {
+    private static final int KEYS = 2;
+    private static final int LETTERS = 22;
+
+    /**
+     * What a lane says of one object.
+     *
+     * @param whole {@code key=value}; empty if the value is gone or not shown
+     */
+    record Shown(String key, String whole, String label) {}
+
+    static final Shown OTHERS = new Shown("", "", LaneStates.State.SEVERAL);
+
+    private final Interval time;
+    private final List<HeldSpans> held;
+    private final Set<String> told = new TreeSet<>();
+    private final Map<String, String> labels = new TreeMap<>();
+
+    LaneValues(MessageDiagram diagram, Interval time) {
+        this.time = time;
+        List<String> keys = diagram.requests().stream()
+                .map(Operation::command)
+                .filter(one -> !one.locks() && !(one instanceof Command.Transaction))
+                .map(Command::key)
+                .distinct()
+                .limit(KEYS)
+                .toList();
+        Judged judged = diagram.judged();
+        List<HeldSpans> all = keys.isEmpty()
+                ? List.of()
+                : HeldSpans.of(judged.dossier(), judged.run(), keys, time);
+        this.held = keys.stream()
+                .flatMap(key -> all.stream().filter(one -> one.key().equals(key)))
+                .toList();
+        diagram.arrows().forEach(one -> tell(one.from(), one.sentNanos()));
+        tell(time.fromNanos());
+        diagram.exchanges().stream()
+                .filter(one -> one.cause() instanceof Cause.Moment)
+                .forEach(one -> tell(one.cause().fromNanos()));
+        diagram.requests().forEach(one -> told.add(whole(one)));
+        if (!held.isEmpty()) {
+            SimilarViolations.staleReads(judged.dossier())
+                    .filter(diagram.requests()::contains)
+                    .forEach(read -> tell(read.invokedNanos()));
+            Losses.writes(judged.dossier()).stream()
+                    .filter(diagram.requests()::contains)
+                    .forEach(this::tellWinners);
+        }
+    }
+
+    private static String whole(Operation request) {
+        return request.command().key() + "="
+                + (request.command() instanceof Command.Write write
+                                ? write.value()
+                                : request.value())
+                        .text();
+    }
+
+    /** A write is beaten by the value that replaces it, or by one that stays. */
+    private void tellWinners(Operation lost) {
+        tell(time.toNanos());
+        for (HeldSpans one : held) {
+            one.values().keySet().stream()
+                    .filter(nanos -> whole(one, nanos - 1).equals(whole(lost)))
+                    .forEach(nanos -> told.add(whole(one, nanos)));
+        }
+    }
+
+    private void tell(long nanos) {
+        held.forEach(one -> told.add(whole(one, nanos)));
+    }
+
+    /** The values that this node had at that moment are shown wherever they occur. */
+    void tell(NodeId node, long nanos) {
+        of(node).forEach(one -> told.add(whole(one, nanos)));
+    }
+
+    Stream<HeldSpans> of(NodeId lane) {
+        return held.stream().filter(one -> one.node().equals(lane));
+    }
+
+    private static String whole(HeldSpans object, long nanos) {
+        String value = LaneStates.text(object.values(), nanos);
+        return value.isEmpty() ? "" : object.key() + "=" + value;
+    }
+
+    /** A lane's own objects, or those that it keeps as hints. All that are not shown become one. */
+    List<Shown> at(NodeId lane, long nanos, boolean hints) {
+        List<Shown> shown = new ArrayList<>();
+        boolean others = false;
+        for (HeldSpans one : of(lane).filter(any -> any.hint() == hints).toList()) {
+            String whole = whole(one, nanos);
+            if (whole.isEmpty()) {
+                if (!whole(one, time.fromNanos()).isEmpty()
+                        || one.values().subMap(time.fromNanos(), nanos).values().stream()
+                                .anyMatch(value -> !value.isEmpty())) {
+                    shown.add(new Shown(one.key(), "", hints ? "hint gone" : "no " + one.key()));
+                }
+            } else if (hints || told.contains(whole)) {
+                shown.add(new Shown(one.key(), whole, (hints ? "hint " : "") + label(whole)));
+            } else {
+                others = true;
+            }
+        }
+        if (others) {
+            shown.add(OTHERS);
+        }
+        return shown;
+    }
+
+    /** A long text such as {@code x=value}, shortened so that it differs from the other values. */
+    String label(String whole) {
+        return labels.computeIfAbsent(
+                whole, first -> Shortening.among(told, whole, LETTERS + whole.indexOf('=') + 1));
+    }
+}
