@@ -15,6 +15,7 @@ import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Texts;
+import dev.anachron.report.messages.SlideContent;
 import dev.anachron.scenario.AimedSlide;
 import dev.anachron.trace.TraceEvent;
 import java.util.ArrayList;
@@ -40,20 +41,26 @@ public final class HighlightSelector {
     public static RecordingWindows shown(Judged judged, int variants, List<AimedSlide> slides) {
         RecordingWindows film = shown(judged, variants);
         List<Window> windows = new ArrayList<>(film.windows());
-        slides.stream()
-                .flatMap(slide -> slide.stateNanos().stream())
-                .filter(at -> !film.contain(at))
-                .forEach(at -> {
-                    long last = judged.run()
-                            .trace()
-                            .of(TraceEvent.Delivered.class)
-                            .map(TraceEvent::atNanos)
-                            .filter(event -> event <= at)
-                            .reduce(0L, Math::max);
-                    windows.add(new Window(last - SimTime.SECOND, at, 0, 0));
-                });
+        for (AimedSlide slide : slides) {
+            slide.stateNanos().stream()
+                    .filter(at -> !film.contain(at))
+                    .forEach(at -> windows.add(window(judged, at, at)));
+            SlideContent.timeOfLanes(judged, slide)
+                    .ifPresent(time -> windows.add(
+                            window(judged, time.fromNanos() - 1, time.toNanos() + SimTime.MILLI)));
+        }
         windows.sort(Comparator.comparingLong(Window::toNanos));
         return new RecordingWindows(windows);
+    }
+
+    private static Window window(Judged judged, long fromNanos, long toNanos) {
+        long last = judged.run()
+                .trace()
+                .of(TraceEvent.Delivered.class)
+                .map(TraceEvent::atNanos)
+                .filter(event -> event <= fromNanos)
+                .reduce(0L, Math::max);
+        return new Window(last - SimTime.SECOND, toNanos, 0, 0);
     }
 
     /** Selects highlights for a film that is watched before its run is judged: it marks only old values, which the past decides. */

@@ -31,9 +31,10 @@ final class MermaidText {
             text.append("    participant p" + parties.indexOf(party) + " as "
                     + escaped(party.name()) + "\n");
         }
+        String across = "    Note over p0,p" + (parties.size() - 1) + ": ";
         for (int i = 0; i < diagrams.size(); i++) {
             if (diagrams.size() > 1) {
-                text.append("    Note over p0,p" + (parties.size() - 1) + ": "
+                text.append(across
                         + escaped(AimedSlides.difference(
                                 slide.variants().get(i), slide.variants().get(1 - i)))
                         + "\n");
@@ -55,8 +56,7 @@ final class MermaidText {
             }
             waiting.forEach(request -> text.append(note(request, words, parties)));
             String leftOut = diagrams.get(i).leftOut().text();
-            text.append("    Note over p0,p" + (parties.size() - 1) + ": "
-                    + escaped("Left out: " + (leftOut.isEmpty() ? "" : leftOut + ", and ") + "other messages.") + "\n");
+            text.append(leftOut.isEmpty() ? "" : across + escaped("Left out: " + leftOut) + "\n");
         }
         return text.toString();
     }

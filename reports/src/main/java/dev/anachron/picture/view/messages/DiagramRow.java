@@ -237,7 +237,7 @@ public final class DiagramRow {
                 .toList();
         return "Not to scale."
                 + (states.stream().anyMatch(LaneStates.State::leads) ? " Framed: leads." : "")
-                + (states.stream().anyMatch(one -> one.value().equals(LaneStates.State.SEVERAL))
+                + (states.stream().anyMatch(one -> one.shown().contains(LaneValues.OTHERS))
                         ? " " + LaneStates.State.SEVERAL + " other values."
                         : "")
                 + (diagrams.get(0).requests().isEmpty()
