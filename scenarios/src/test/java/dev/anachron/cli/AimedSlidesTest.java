@@ -97,6 +97,12 @@ class AimedSlidesTest {
     }
 
     @Test
+    void theTextForMermaidSaysWhatIsLeftOut() throws IOException {
+        run(file("slides: [{ arrows: ann 1s }]"), "--set", "cluster.nodes=31");
+        assertThat(chart("slide-1.mmd")).content().containsPattern("Left out: \\d+ nodes");
+    }
+
+    @Test
     void aNameThatFindsNothingLeavesTheRest() throws IOException {
         Ran ran = run(file("slides: [{ arrows: ann 2.9s }, { state: [1s, 9s] }]"));
         assertThat(ran.err())

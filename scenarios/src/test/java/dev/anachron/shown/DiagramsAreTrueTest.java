@@ -15,7 +15,6 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.page.MessageSlides;
 import dev.anachron.page.PageView;
-import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
@@ -61,7 +60,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,6 +168,7 @@ class DiagramsAreTrueTest {
             messages();
             lines();
             bars();
+            changes();
             texts();
             requests();
         }
@@ -373,11 +372,43 @@ class DiagramsAreTrueTest {
                             .getValue();
                     String where = lane + " at " + truth.atNanos() + " shows " + state;
                     process(lane, truth.atNanos(), changes, state, where);
-                    if (diagram.isNode(lane)
-                            && state.stop().isEmpty()
-                            && !state.value().equals(State.SEVERAL)) {
+                    if (diagram.isNode(lane) && state.stop().isEmpty()) {
                         values(lane, truth, state, where);
                     }
+                }
+            }
+        }
+
+        /** Different values have different labels, a bar that loses one has words, and a new one has an arrow or a note. */
+        void changes() {
+            DiagramPicture picture = new DiagramPicture(diagram);
+            Map<String, List<String>> meanings = new TreeMap<>();
+            for (NodeId lane : diagram.nodes()) {
+                State before = null;
+                for (Map.Entry<Long, State> step : picture.states(lane).entrySet()) {
+                    State state = step.getValue();
+                    List<String> meant =
+                            meanings.computeIfAbsent(state.value(), first -> state.objects());
+                    expect(meant.equals(state.objects()), "values look equal", state);
+                    if (before != null && before.stop().isEmpty()) {
+                        expect(
+                                !state.wordings(before).isEmpty()
+                                        || (before.value() + before.detail()).isEmpty(),
+                                "no words",
+                                lane + " after " + before);
+                        expect(
+                                before.objects().containsAll(state.objects())
+                                        || !state.note().isEmpty()
+                                        || diagram.arrows().stream()
+                                                .anyMatch(one -> (one.to().equals(lane)
+                                                                && one.endNanos() <= step.getKey())
+                                                        || (one.from().equals(lane)
+                                                                && one.sentNanos()
+                                                                        == step.getKey())),
+                                "no arrow or note",
+                                lane + " shows " + state);
+                    }
+                    before = state;
                 }
             }
         }
@@ -428,13 +459,18 @@ class DiagramsAreTrueTest {
                 StatesAtMoment.Held held =
                         truth.objects().getOrDefault(key, new TreeMap<>()).get(lane);
                 if (held != null) {
-                    String shown = Stream.of(state.value().split(", (?=[^,=]+=)", -1))
-                            .filter(part -> part.startsWith(key + "="))
-                            .map(part -> part.substring(key.length() + 1))
-                            .findFirst()
-                            .orElse("");
+                    String whole = key + "=" + held.value();
+                    List<String> shown = state.objects().stream()
+                            .filter(one -> one.startsWith(key + "="))
+                            .toList();
+                    boolean mayHide = state.value().contains(State.SEVERAL)
+                            && diagram.requests().stream()
+                                    .noneMatch(one -> whole.equals(
+                                            ValueColours.text(one.command().key(), one.value())));
                     expect(
-                            shown.equals(TextWidth.brief(held.value(), 22)),
+                            shown.isEmpty()
+                                    ? held.value().isEmpty() || mayHide
+                                    : shown.equals(List.of(whole)),
                             "wrong value",
                             where + " for " + held.value());
                 }

@@ -6,12 +6,15 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.base.VersionNotation;
 import dev.anachron.engine.Simulation;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.protocol.Protocols;
 import dev.anachron.report.messages.MessageLabels;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -36,9 +39,9 @@ class MessageLabelsTest {
         {"Put \\S+#\\d+ \\w+ \\d+ from \\S+", "Put \\w+=\\d+"},
         {"Get \\S+#\\d+ \\w+", "Get \\w+"},
         {"GetReply \\S+ \\d+ from \\S+", "has \\d+"},
-        {"Prepare ballot=\\d+ from=\\d+", "Prepare \\d+"},
+        {"Prepare ballot=\\d+ from=\\d+", "Prepare \\d+ from slot \\d+"},
         {"Promise ballot=\\d+", "Promise \\d+"},
-        {"Accept \\S+ \\S+ write \\w+=\\d+ chosen.*", "Accept \\d+: \\w+=\\d+"},
+        {"Accept \\S+ \\S+ write \\w+=\\d+ chosen.*", "Accept \\d+, slot \\d+: \\w+=\\d+"},
         {"Accept \\S+#\\d+ \\w+ \\S+ \\d+ from \\S+ told.*", "Accept \\S+: \\w+=[\\d…]+"},
         {"Redirect \\S+ to n1.*", "ask n1"},
         {"Redirect \\S+ to unknown.*", "no leader"},
@@ -107,5 +110,26 @@ class MessageLabelsTest {
             }
         }
         assertThat(MessageLabels.of(new AppendReply())).isEqualTo("AppendReply term=2 no");
+    }
+
+    @Test
+    void aUsersRefusalStaysInItsLabel() {
+        record AppendReply() implements Message {
+            @Override
+            public void describe(Description to) {
+                to.word("AppendReply").put("term", 1).word("rejected").put("match", 0);
+            }
+        }
+        assertThat(new MessageLabels("own-log", VersionNotation.PLAIN)
+                        .label(new AppendReply(), true))
+                .contains("rejected")
+                .endsWith("…");
+    }
+
+    @Test
+    void theBuiltInProtocolsHaveTextbookLabels() {
+        assertThat(MessageLabels.BUILT_IN)
+                .containsExactlyInAnyOrderElementsOf(
+                        Protocols.ALL.stream().map(Protocol::name).toList());
     }
 }

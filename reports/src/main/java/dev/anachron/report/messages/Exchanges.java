@@ -29,7 +29,11 @@ import java.util.stream.Stream;
 
 /** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. Wanted messages count even if a timer sent them. */
 record Exchanges(
-        MessageLog log, List<NodeId> nodes, List<RoleSpan> roles, Predicate<Arrow> wanted) {
+        MessageLog log,
+        List<NodeId> nodes,
+        List<RoleSpan> roles,
+        Predicate<Arrow> wanted,
+        MessageLabels labels) {
     private static final int FIRST = 16;
 
     /** A message that belongs to several causes goes to the first. */
@@ -110,7 +114,7 @@ record Exchanges(
                                 && asked.endNanos() <= one.sentNanos()))
                 .filter(one -> (wanted.test(one)
                                 && said.add(List.of(
-                                        one.from(), one.to(), MessageLabels.of(one.message()))))
+                                        one.from(), one.to(), labels.label(one.message(), false))))
                         || chain.stream()
                                 .anyMatch(link ->
                                         link.sent().cause() == one.sent().cause()))

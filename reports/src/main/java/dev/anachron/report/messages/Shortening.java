@@ -2,6 +2,7 @@ package dev.anachron.report.messages;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Shortens a text visibly. It keeps the beginning, and the end or the place where it differs from similar texts. */
 public final class Shortening {
@@ -33,12 +34,14 @@ public final class Shortening {
                 .reduce(0, Math::max);
         int last = text.length() - tail;
         int from = differs < head ? last : Math.max(head, Math.min(last, differs - tail / 2));
-        int to = from + tail;
+        int to = last - from < 3 ? text.length() : from + tail;
         int space = text.indexOf(' ', from - 1);
         if (space >= 0 && space < (differs < head ? to - tail / 2 : differs)) {
             from = space + 1;
         }
-        return part(text, 0, head) + (from > head ? "…" : "") + part(text, from, to)
+        return part(text, 0, head)
+                + (from > head ? "…" : "")
+                + part(text, from, to)
                 + (to < text.length() ? "…" : "");
     }
 
@@ -52,11 +55,10 @@ public final class Shortening {
     }
 
     private static int common(String one, String other) {
-        int length = 0;
-        while (length < Math.min(one.length(), other.length())
-                && one.charAt(length) == other.charAt(length)) {
-            length++;
-        }
-        return length;
+        int most = Math.min(one.length(), other.length());
+        return IntStream.range(0, most)
+                .filter(i -> one.charAt(i) != other.charAt(i))
+                .findFirst()
+                .orElse(most);
     }
 }

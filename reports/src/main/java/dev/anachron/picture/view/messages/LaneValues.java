@@ -3,19 +3,21 @@ package dev.anachron.picture.view.messages;
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
+import dev.anachron.picture.view.ValueColours;
+import dev.anachron.picture.view.messages.LaneStates.State;
 import dev.anachron.player.HeldSpans;
 import dev.anachron.report.Judged;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.Shortening;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -24,23 +26,19 @@ final class LaneValues {
     private static final int KEYS = 2;
     private static final int LETTERS = 22;
 
-    /**
-     * What a lane says of one object.
-     *
-     * @param whole {@code key=value}; empty if the value is gone or not shown
-     */
-    record Shown(String key, String whole, String label) {}
+    /** The whole {@code key=value}, which is empty if it is gone or not shown, with a label and the shortest one. */
+    record Shown(String whole, String label, String bare) {}
 
-    static final Shown OTHERS = new Shown("", "", LaneStates.State.SEVERAL);
+    static final Shown OTHERS = new Shown("", State.SEVERAL, State.SEVERAL);
 
     private final Interval time;
+    private final List<String> keys;
     private final List<HeldSpans> held;
     private final Set<String> told = new TreeSet<>();
-    private final Map<String, String> labels = new TreeMap<>();
 
     LaneValues(MessageDiagram diagram, Interval time) {
         this.time = time;
-        List<String> keys = diagram.requests().stream()
+        this.keys = diagram.requests().stream()
                 .map(Operation::command)
                 .filter(one -> !one.locks() && !(one instanceof Command.Transaction))
                 .map(Command::key)
@@ -71,11 +69,9 @@ final class LaneValues {
     }
 
     private static String whole(Operation request) {
-        return request.command().key() + "="
-                + (request.command() instanceof Command.Write write
-                                ? write.value()
-                                : request.value())
-                        .text();
+        Value value =
+                request.command() instanceof Command.Write one ? one.value() : request.value();
+        return ValueColours.text(request.command().key(), value);
     }
 
     /** A write is beaten by the value that replaces it, or by one that stays. */
@@ -113,13 +109,18 @@ final class LaneValues {
         for (HeldSpans one : of(lane).filter(any -> any.hint() == hints).toList()) {
             String whole = whole(one, nanos);
             if (whole.isEmpty()) {
-                if (!whole(one, time.fromNanos()).isEmpty()
+                boolean had = !whole(one, time.fromNanos()).isEmpty()
                         || one.values().subMap(time.fromNanos(), nanos).values().stream()
-                                .anyMatch(value -> !value.isEmpty())) {
-                    shown.add(new Shown(one.key(), "", hints ? "hint gone" : "no " + one.key()));
+                                .anyMatch(value -> !value.isEmpty());
+                String gone = hints ? "hint gone" : "no " + one.key();
+                if (had) {
+                    shown.add(new Shown("", gone, gone));
                 }
             } else if (hints || told.contains(whole)) {
-                shown.add(new Shown(one.key(), whole, (hints ? "hint " : "") + label(whole)));
+                String label = (hints ? "hint " : "") + label(whole);
+                int start = Math.max(label.indexOf('=') + 1, label.indexOf('…'));
+                shown.add(
+                        new Shown(whole, label, keys.size() > 1 ? label : label.substring(start)));
             } else {
                 others = true;
             }
@@ -132,7 +133,6 @@ final class LaneValues {
 
     /** A long text such as {@code x=value}, shortened so that it differs from the other values. */
     String label(String whole) {
-        return labels.computeIfAbsent(
-                whole, first -> Shortening.among(told, whole, LETTERS + whole.indexOf('=') + 1));
+        return Shortening.among(told, whole, LETTERS + whole.indexOf('=') + 1);
     }
 }
