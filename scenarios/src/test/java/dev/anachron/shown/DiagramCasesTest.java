@@ -45,11 +45,11 @@ class DiagramCasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             disk-cost      | disk write: 20ms & disk 20 ms; disk 20 ms; disk 20 ms
-            frozen-replica | n2; paused & N=3, R=2, W=2 & n1 waited for 2 of the replicas
-            one-write      | write picture="new": ok & Replicate picture="new" (5 ms); Replicate picture="new" (30 ms)
+            frozen-replica | x=41901; ···; paused; x=41201 & N=3, R=2, W=2 & n1 waited for 2 of the replicas
+            one-write      | write picture="new": ok & Replicate (5 ms); Replicate (30 ms)
             redirect       | reads at level session & read booking → 7 & behind; retry
-            short-pause    | Raft · 3 nodes & election-timeout: 1500ms–2s & n1; paused & unread for 677 ms
-            log-repair     | S2; log 3 3 4; log 3 3 5 6 & refused & S1: its log lacked & S2: its log had an entry of another term
+            short-pause    | Raft · 3 nodes & election-timeout: 1500ms–2s & paused; leader, x=3901 & unread for 677 ms
+            log-repair     | log 3 3 4; log 3 3 5 6 & refused & S1: its log lacked & S2: its log had an entry of another term
             """)
     void theDiagramSays(String name, String phrases) throws Exception {
         Report report = Shown.ofFile("diagram-" + name).report();
