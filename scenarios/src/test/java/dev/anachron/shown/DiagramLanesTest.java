@@ -63,6 +63,12 @@ class DiagramLanesTest {
         assertThat(bars(diagram(report), "n1")).contains("x=1101 (cause not drawn)");
     }
 
+    @ParameterizedTest
+    @CsvSource({"snapshot-rules", "when-chosen", "session-rules", "names-of-levels"})
+    void aRestartAndTheEndOfAnEntryHaveWords(String name) throws Exception {
+        DiagramsAreTrueTest.check(name, Shown.of(new Library().find(name).text()).report());
+    }
+
     @Test
     void textsThatDifferInTheMiddleLookDifferent() {
         String text = "The exam of the first year is in room %s of the old building";
