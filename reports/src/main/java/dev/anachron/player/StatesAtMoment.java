@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param marks for each node, the positions up to which its log was committed, applied, or replaced
  *     by a snapshot
  * @param objects for each object, the versions at each node; a node without versions is missing
+ * @param hints the same for the versions that nodes keep for others
  */
 public record StatesAtMoment(
         long atNanos,
@@ -34,7 +35,8 @@ public record StatesAtMoment(
         Map<NodeId, String> eras,
         SortedMap<NodeId, SortedMap<Long, Entry>> logs,
         Map<NodeId, Map<String, Long>> marks,
-        SortedMap<String, SortedMap<NodeId, Held>> objects) {
+        SortedMap<String, SortedMap<NodeId, Held>> objects,
+        SortedMap<String, SortedMap<NodeId, Held>> hints) {
 
     /** The entry at a position of a log. */
     public record Entry(long term, EntryLabel label) {}
@@ -87,6 +89,11 @@ public record StatesAtMoment(
         return marks.getOrDefault(node, Map.of()).getOrDefault(LogRows.COMMIT, 0L);
     }
 
+    /** The position up to which a snapshot has replaced the node's log; 0 for none. */
+    public long snapshot(NodeId node) {
+        return marks.getOrDefault(node, Map.of()).getOrDefault(LogRows.SNAPSHOT, 0L);
+    }
+
     /** All fields of a node except its role. */
     public Map<String, String> details(NodeId node) {
         Map<String, String> details = new LinkedHashMap<>(fields.getOrDefault(node, Map.of()));
@@ -120,12 +127,13 @@ public record StatesAtMoment(
             SortedMap<NodeId, SortedMap<Long, Entry>> logs = new TreeMap<>();
             interior.logs().forEach(log -> logs.put(party(log.party()), log(log, atNanos)));
             SortedMap<String, SortedMap<NodeId, Held>> objects = new TreeMap<>();
+            SortedMap<String, SortedMap<NodeId, Held>> hints = new TreeMap<>();
             interior.holdings().stream()
-                    .filter(holding -> !holding.hint() && holding.hasVersions())
-                    .forEach(holding -> objects.computeIfAbsent(
-                                    holding.object(), object -> new TreeMap<>())
+                    .filter(Holding::hasVersions)
+                    .forEach(holding -> (holding.hint() ? hints : objects)
+                            .computeIfAbsent(holding.object(), object -> new TreeMap<>())
                             .put(party(holding.party()), held(holding, atNanos)));
-            return new StatesAtMoment(atNanos, fields, eras, logs, marks, objects);
+            return new StatesAtMoment(atNanos, fields, eras, logs, marks, objects, hints);
         }
 
         private NodeId party(int number) {

@@ -87,9 +87,12 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         Variant own = one.variant();
         boolean spared = own.setup().faults().isEmpty()
                 && !other.variant().setup().faults().isEmpty();
-        String name = spared ? "no faults" : "variant ‘" + own.name() + "’";
-        List<SetupValue> found = List.of(new SetupValue(Rank.NAME, "", "variant", name));
+        List<SetupValue> found = label(spared ? "no faults" : "variant ‘" + own.name() + "’");
         return new SetUpLine("", found, found);
+    }
+
+    private static List<SetupValue> label(String name) {
+        return List.of(new SetupValue(Rank.NAME, "", "variant", name));
     }
 
     /** What one variant has in place of the other's values; empty if only faults, script or the like differ. */
@@ -115,7 +118,9 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
 
     /** This line after the name of its variant, for a place that shows others, too. */
     public SetUpLine named(String name) {
-        return values.isEmpty() ? this : new SetUpLine(name, values, differing);
+        return values.isEmpty() || values.equals(label("variant ‘" + name + "’"))
+                ? this
+                : new SetUpLine(name, values, differing);
     }
 
     /** The whole line. */

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the differences between a model and its real system that this run has met. */
-final class SystemDifferences {
+public final class SystemDifferences {
     private SystemDifferences() {}
 
     static Stream<Warning> of(Judged judged) {
@@ -70,7 +70,7 @@ final class SystemDifferences {
         });
     }
 
-    private static boolean keepsSiblings(Settings settings) {
+    public static boolean keepsSiblings(Settings settings) {
         return settings.has("versions") && !settings.choice("versions").equals("last-write-wins");
     }
 

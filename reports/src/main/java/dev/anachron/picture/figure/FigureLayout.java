@@ -60,7 +60,9 @@ final class FigureLayout {
 
     /** The figure without its heading, in simple marks, which a slide can move. */
     static Drawing flat(Figure figure, double width, double height) {
-        Drawing drawing = new FigureLayout(figure, new Box(0, 0, width, height)).drawing(0, "");
+        // It needs no room for ticks, nor for an empty legend.
+        Drawing drawing = new FigureLayout(figure, new Box(0, 0, width, height + UNDER_PLOT))
+                .drawing(figure.legend().isEmpty() ? -LEGEND_ROW : 0, "");
         List<Mark> marks = new ArrayList<>();
         List<Text> texts = new ArrayList<>(drawing.texts());
         for (Mark mark : drawing.marks()) {
@@ -75,7 +77,15 @@ final class FigureLayout {
                 marks.add(mark);
             }
         }
-        return drawing.with(marks, texts);
+        return new Drawing(
+                drawing.classes(),
+                width,
+                height,
+                drawing.title(),
+                drawing.description(),
+                marks,
+                texts,
+                drawing.omitted());
     }
 
     private Drawing drawing(double headingBottom, String source) {

@@ -2,6 +2,7 @@ package dev.anachron.picture.figure;
 
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
@@ -241,14 +242,17 @@ final class MarkLayout {
         }
     }
 
-    /** Writes a text in a smaller size if it is too wide, as long as it is legible. A part of it would mislead. */
+    /** Writes a text in a smaller size if it is too wide, and shortens it if it would then be illegible. */
     private void cellText(String words, Position at, TextStyle look, double width) {
         double size =
                 Math.max(CELL_WORDS_LEAST, look.size() * Math.min(1, width / look.width(words)));
         TextStyle smaller = TextStyle.plain(size, look.bold());
-        if (smaller.width(words) <= width + 0.01) {
-            canvas.text(smaller, Anchor.MIDDLE, at.x(), at.y(), words);
-        }
+        canvas.text(
+                smaller,
+                Anchor.MIDDLE,
+                at.x(),
+                at.y(),
+                TextWidth.cut(words, smaller, width + 0.01));
     }
 
     /** A link runs from the bottom of one card to the top of another. */

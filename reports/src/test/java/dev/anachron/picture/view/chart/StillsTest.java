@@ -59,17 +59,17 @@ class StillsTest {
                 y: lanes n1, n2, n3
                 band: 0 .. 3 300ms: n1: committed 2@1 write x=2
                 band: 3.2 .. 6.2 600ms: n2: leader in 2
-                cells third 0.94 x 0.7
+                cells third 0.94 x 0.86
                   0.5 0 ! "1@1" "x=1"
                   1.5 0 ! "2@1" "x=2"
                   0.5 1 "1@1" "x=1"
                   3.7 0 ! "1@1" "x=1"
                   4.7 0 ! "2@1" "x=2"
                   3.7 1 "1@1" "x=1"
-                cells faint 0.94 x 0.7
+                cells faint 0.94 x 0.86
                   0.5 2 "no data"
                   3.7 2 "no data"
-                cells fourth 0.94 x 0.7
+                cells fourth 0.94 x 0.86
                   4.7 1 "2@2" "no-op"
                 """);
     }

@@ -1,6 +1,8 @@
 package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.LostItems;
+import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.StaleReads;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
@@ -90,7 +92,17 @@ public record StalenessMarks(
                         + (share.anyStale()
                                 ? ", up to " + share.stale().max().text().replace(' ', '\u00a0')
                                 : "")
-                        + (back == 0 ? "" : "; " + back + "\u00a0backwards");
+                        + (back == 0 ? "" : "; " + back + "\u00a0backwards")
+                        + (share.anyStale() ? lasting() : "");
+    }
+
+    /** Such items keep reads stale for good, even when all replicas agree. */
+    private String lasting() {
+        return new LostItems().measure(judged.dossier()) > 0
+                ? "; lost items keep reads stale"
+                : new ReturnedItems().measure(judged.dossier()) > 0
+                        ? "; returned items keep reads stale"
+                        : "";
     }
 
     private List<ReadStaleness> reads(List<String> names) {

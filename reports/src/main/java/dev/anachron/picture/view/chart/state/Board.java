@@ -10,6 +10,11 @@ interface Board {
     /** An explanation of the frames and colours in one sentence. */
     String legend();
 
+    /** An explanation of the numbers in the cells; empty for none. */
+    default String key() {
+        return "";
+    }
+
     /** The row of a node with this number of columns. */
     List<Tile> tiles(StatesAtMoment still, NodeId node, int columns);
 }

@@ -18,10 +18,12 @@ import java.util.TreeSet;
 /**
  * The ends of the logs. If logs differ somewhere, the first different entries instead.
  *
+ * @param stills those of all variants, which share their columns
  * @param parting for each node, the first index at which the logs of its shard differ between nodes
  *     or moments; 0 if there is none
  */
-record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
+record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> parting)
+        implements Board {
 
     static LogBoard of(List<StatesAtMoment> stills, Shards shards) {
         Map<NodeId, Long> parting = new LinkedHashMap<>();
@@ -29,7 +31,7 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
                 .flatMap(still -> still.logs().keySet().stream())
                 .distinct()
                 .forEach(node -> parting.put(node, parting(node, stills, shards)));
-        return new LogBoard(shards, parting);
+        return new LogBoard(stills, shards, parting);
     }
 
     private static long parting(NodeId node, List<StatesAtMoment> stills, Shards shards) {
@@ -56,15 +58,39 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
     }
 
     @Override
+    public String key() {
+        boolean ownIds = stills.stream()
+                .flatMap(still -> still.logs().values().stream())
+                .flatMap(log -> log.values().stream())
+                .anyMatch(entry -> !entry.label().id().isEmpty());
+        String era = stills.get(0).eras().values().stream()
+                .findFirst()
+                .orElse("term")
+                .split(" ", 2)[0];
+        return ownIds ? "" : "2@1 means index 2, " + era + " 1";
+    }
+
+    @Override
     public List<Tile> tiles(StatesAtMoment still, NodeId node, int columns) {
         SortedMap<Long, Entry> log = still.logs().getOrDefault(node, new TreeMap<>());
         long parted = parting.getOrDefault(node, 0L);
-        long first = Math.max(1, parted > 0 ? parted - 2 : last(still, node) - columns + 1);
+        long ending = last(still, node) - columns + 1;
+        long first = Math.max(1, parted > 0 ? Math.min(parted - 2, ending) : ending);
+        long snapshot = still.snapshot(node);
         List<Tile> tiles = new ArrayList<>();
+        for (long slot = first; slot <= snapshot && slot < first + columns; slot++) {
+            tiles.add(new Tile(
+                    (int) (slot - first),
+                    Role.DOWN,
+                    "replaced by a snapshot",
+                    "" + slot,
+                    "snapshot",
+                    slot <= still.committed(node)));
+        }
         SortedMap<Long, Entry> shown = log.subMap(first, first + columns);
         shown.forEach((slot, entry) -> {
             String id = entry.label().id();
-            String mark = (slot.equals(shown.firstKey()) && slot > log.firstKey() ? "← " : "")
+            String mark = (slot == first && first > 1 ? "← " : "")
                     + (id.isEmpty() ? slot + "@" + entry.term() : id)
                     + (slot.equals(shown.lastKey()) && slot < log.lastKey() ? " →" : "");
             tiles.add(new Tile(
@@ -80,16 +106,21 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
                 String version = end + "@" + entry.term();
                 tiles.add(new Tile(0, Role.DOWN, "", "ends at", version, false));
             });
+        } else if (tiles.isEmpty() && snapshot > 0) {
+            tiles.add(new Tile(0, Role.DOWN, "", "ends at", "" + snapshot, false));
         }
         return tiles;
     }
 
-    /** The last index of the longest log in the node's shard. */
+    /** The last index of the longest log in the node's shard at this moment. */
     private long last(StatesAtMoment still, NodeId node) {
-        return still.logs().entrySet().stream()
-                .filter(other -> shards.together(node, other.getKey()))
-                .filter(other -> !other.getValue().isEmpty())
-                .mapToLong(other -> other.getValue().lastKey())
+        return stills.stream()
+                .filter(one -> one.atNanos() == still.atNanos())
+                .flatMapToLong(one -> one.logs().entrySet().stream()
+                        .filter(other -> shards.together(node, other.getKey()))
+                        .mapToLong(other -> other.getValue().isEmpty()
+                                ? one.snapshot(other.getKey())
+                                : other.getValue().lastKey()))
                 .max()
                 .orElse(0);
     }

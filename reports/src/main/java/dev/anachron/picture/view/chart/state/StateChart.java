@@ -8,19 +8,24 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Cell;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
+import dev.anachron.report.SystemDifferences;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Timestamps;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
@@ -31,10 +36,13 @@ public final class StateChart extends AbstractChart implements Chart {
     private static final int NODES_AT_MOST = 9;
 
     private static final int COLUMNS = 10;
-    /** Wider cells would look empty. */
+    /** Logs get more columns if they are then whole. */
+    private static final int WHOLE_LOGS = 16;
+    /** Wider cells would look empty, unless their texts are long. */
     private static final int COLUMNS_AT_LEAST = 6;
 
     private static final double GAP = 0.2;
+    private static final double WIDTH = 860;
 
     public StateChart() {
         super(
@@ -57,7 +65,7 @@ public final class StateChart extends AbstractChart implements Chart {
 
     @Override
     public Figure draw(Judged judged) {
-        Rows rows = Rows.of(judged, Decisive.states(judged), "");
+        Rows rows = Rows.of(judged, Decisive.states(judged), Decisive.states(judged), "");
         List<String> moments = Decisive.of(judged).stream().map(Decisive::text).toList();
         StatesAtMoment last = rows.stills.get(rows.stills.size() - 1);
         return figure(heading(judged, rows.board, last, rows.nodes), List.of(rows), moments, false);
@@ -65,15 +73,23 @@ public final class StateChart extends AbstractChart implements Chart {
 
     /** The states at moments that an author chose, with the rows of one variant below those of the other. */
     public static Figure at(List<Judged> variants, List<Long> momentsNanos) {
-        List<Rows> all = variants.stream()
-                .map(judged -> Rows.of(
-                        judged,
-                        Decisive.states(judged, momentsNanos),
-                        variants.size() > 1 ? judged.variant().name() + ": " : ""))
+        List<List<StatesAtMoment>> stills = variants.stream()
+                .map(judged -> Decisive.states(judged, momentsNanos))
+                .toList();
+        List<StatesAtMoment> shared = stills.stream().flatMap(List::stream).toList();
+        List<Rows> all = IntStream.range(0, variants.size())
+                .mapToObj(i -> Rows.of(
+                        variants.get(i),
+                        stills.get(i),
+                        shared,
+                        variants.size() > 1 ? variants.get(i).variant().name() + ": " : ""))
                 .toList();
         Rows first = all.get(0);
         String legend = first.board.legend()
-                + (all.stream().anyMatch(Rows::cut) ? "; only a part of each node's data fits" : "")
+                + (first.board.key().isEmpty() ? "" : "; " + first.board.key())
+                + (all.stream().anyMatch(rows -> rows.cut(most(all)))
+                        ? "; only a part of each node's data fits"
+                        : "")
                 + (variants.stream()
                                 .anyMatch(one ->
                                         one.variant().setup().cluster().nodes().size()
@@ -91,8 +107,12 @@ public final class StateChart extends AbstractChart implements Chart {
     /** The nodes of one variant, whose names follow the prefix. */
     private record Rows(
             Board board, List<StatesAtMoment> stills, List<NodeId> nodes, String prefix) {
-        static Rows of(Judged judged, List<StatesAtMoment> stills, String prefix) {
-            Board board = StateChart.board(judged, stills);
+        static Rows of(
+                Judged judged,
+                List<StatesAtMoment> stills,
+                List<StatesAtMoment> shared,
+                String prefix) {
+            Board board = StateChart.board(judged, stills, shared);
             StatesAtMoment last = stills.get(stills.size() - 1);
             // If not all nodes fit, those with data come first.
             List<NodeId> all = judged.variant().setup().cluster().nodes();
@@ -105,10 +125,12 @@ public final class StateChart extends AbstractChart implements Chart {
             return new Rows(board, stills, nodes, prefix);
         }
 
+        /** That all nodes are replicas needs no column. */
         boolean hasConditions() {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
-                            .anyMatch(node -> !still.condition(node).isEmpty()));
+                            .map(still::condition)
+                            .anyMatch(role -> !role.isEmpty() && !role.equals("replica")));
         }
 
         /** A node's role, or that it is down, stands in the column before its data. */
@@ -123,8 +145,7 @@ public final class StateChart extends AbstractChart implements Chart {
             return tiles;
         }
 
-        boolean cut() {
-            int most = COLUMNS / stills.size();
+        boolean cut(int most) {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
                             .anyMatch(node -> board.tiles(still, node, most + 1).size()
@@ -135,11 +156,20 @@ public final class StateChart extends AbstractChart implements Chart {
     private static Figure figure(
             Figure.Heading heading, List<Rows> all, List<String> moments, boolean conditions) {
         int before = conditions ? 1 : 0;
-        int columns = before
-                + all.stream()
-                        .mapToInt(rows -> columns(rows.board, rows.stills, rows.nodes))
-                        .max()
-                        .orElseThrow();
+        int most = most(all);
+        List<Tile> shown = all.stream()
+                .flatMap(rows -> rows.stills.stream()
+                        .flatMap(still -> rows.nodes.stream()
+                                .flatMap(node -> rows.tiles(still, node, most, false).stream())))
+                .toList();
+        double widest = shown.stream()
+                .mapToDouble(tile -> width(tile.mark(), tile.words()))
+                .max()
+                .orElse(1);
+        int least = Math.min(COLUMNS_AT_LEAST, (int) (WIDTH / widest)) / moments.size();
+        int columns = shown.stream()
+                .mapToInt(tile -> before + tile.column() + 1)
+                .reduce(least, Math::max);
         Map<Look, List<Cell>> cells = new LinkedHashMap<>();
         List<Figure.Band> bands = new ArrayList<>();
         for (int i = 0; i < moments.size(); i++) {
@@ -147,8 +177,7 @@ public final class StateChart extends AbstractChart implements Chart {
             int row = 0;
             for (Rows rows : all) {
                 for (NodeId node : rows.nodes) {
-                    for (Tile tile :
-                            rows.tiles(rows.stills.get(i), node, columns - before, conditions)) {
+                    for (Tile tile : rows.tiles(rows.stills.get(i), node, most, conditions)) {
                         Vertex at = new Vertex(left + before + tile.column() + 0.5, row);
                         cells.computeIfAbsent(
                                         new Look(tile.role(), tile.group()),
@@ -171,34 +200,63 @@ public final class StateChart extends AbstractChart implements Chart {
                                 .toList()),
                 cells.entrySet().stream()
                         .map(one -> (Series) new Series.Cells(
-                                one.getKey().group, one.getKey().role, 0.94, 0.7, one.getValue()))
+                                one.getKey().group, one.getKey().role, 0.94, 0.86, one.getValue()))
                         .toList(),
                 bands,
                 List.of());
     }
 
-    /** The number of columns with content, for each moment. */
-    private static int columns(Board board, List<StatesAtMoment> stills, List<NodeId> nodes) {
-        int most = COLUMNS / stills.size();
-        int used = stills.stream()
-                .flatMap(still ->
-                        nodes.stream().flatMap(node -> board.tiles(still, node, most).stream()))
-                .mapToInt(tile -> tile.column() + 1)
-                .max()
-                .orElse(0);
-        return Math.max(used, COLUMNS_AT_LEAST / stills.size());
+    /** The limit of columns with data, for each moment. */
+    private static int most(List<Rows> all) {
+        int moments = all.get(0).stills.size();
+        boolean whole = all.stream()
+                .allMatch(
+                        rows -> rows.board instanceof LogBoard && !rows.cut(WHOLE_LOGS / moments));
+        return (whole ? WHOLE_LOGS : COLUMNS) / moments;
+    }
+
+    /** The width of a cell in which both texts are large. */
+    private static double width(String mark, String words) {
+        return 16
+                + Math.max(
+                        TextStyle.plain(14, true).width(mark),
+                        TextStyle.plain(14, false).width(words));
+    }
+
+    /** The width in which all cells of a figure have large texts. */
+    public static double width(Figure figure) {
+        return figure.series().stream()
+                        .flatMap(cells -> ((Series.Cells) cells).cells().stream())
+                        .mapToDouble(cell -> width(cell.mark(), cell.words()))
+                        .max()
+                        .orElse(0)
+                / figure.x().fraction(1);
     }
 
     private record Look(Role role, String group) {}
 
-    private static Board board(Judged judged, List<StatesAtMoment> stills) {
+    private static Board board(
+            Judged judged, List<StatesAtMoment> stills, List<StatesAtMoment> shared) {
         StatesAtMoment last = stills.get(stills.size() - 1);
-        if (last.logs().values().stream().anyMatch(log -> !log.isEmpty())) {
-            return LogBoard.of(stills, judged.run().trace().shards());
+        if (last.logs().entrySet().stream()
+                .anyMatch(log -> !log.getValue().isEmpty() || last.snapshot(log.getKey()) > 0)) {
+            return LogBoard.of(shared, judged.run().trace().shards());
         }
-        return last.objects().isEmpty()
+        return last.objects().isEmpty() && last.hints().isEmpty()
                 ? new FieldBoard()
-                : new ObjectBoard(Timestamps.notation(judged.run().trace()));
+                : new ObjectBoard(
+                        shared, Timestamps.notation(judged.run().trace()), keepsSiblings(judged));
+    }
+
+    /** Concurrent versions may never meet in a run, so the set-up counts, too. */
+    private static boolean keepsSiblings(Judged judged) {
+        return SystemDifferences.keepsSiblings(
+                        judged.variant().setup().cluster().settings())
+                || judged.run()
+                        .trace()
+                        .of(Noted.class)
+                        .anyMatch(noted -> noted.fact() instanceof Fact.Stored stored
+                                && stored.holding() == Fact.Stored.Holding.BESIDE);
     }
 
     private static String described(Board board, StatesAtMoment still, List<NodeId> nodes) {
@@ -215,7 +273,7 @@ public final class StateChart extends AbstractChart implements Chart {
             Judged judged, Board board, StatesAtMoment still, List<NodeId> nodes) {
         return TitleWords.summary(
                 title(judged),
-                List.of(board.legend(), Decisive.broken(judged)),
+                List.of(board.legend(), Decisive.broken(judged), board.key()),
                 described(board, still, nodes),
                 nodes.stream()
                                 .allMatch(node ->
