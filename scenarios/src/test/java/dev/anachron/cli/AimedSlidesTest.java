@@ -143,8 +143,8 @@ class AimedSlidesTest {
                 file(
                         "slides: [{ state: [1s, 2s, 2.9s] }, { arrows: election 2s }, { arrows: ann 1s, messages: { AppendEntries: a } }]"),
                 "--set",
-                "script=[{ at: 1s, client: ann, write: { x: 1 } }, { at: 1.5s, client: ann, write: { x: 2 } }, { at: 2s, client: ann, write: { x: 3 } }]");
-        assertThat(Files.readString(chart("slide-1.svg"))).contains(">leader<", "← 2@");
+                "script=[{ at: 1s, client: ann, write: { x: 1 } }, { at: 1.5s, client: ann, write: { x: 2 } }, { at: 2s, client: ann, write: { x: 3 } }, { at: 2.2s, client: ann, write: { x: 4 } }, { at: 2.4s, client: ann, write: { x: 5 } }]");
+        assertThat(Files.readString(chart("slide-1.svg"))).contains(">leader<", "← 4@");
         assertThat(ran.err())
                 .contains("The last election is 'election 50ms'")
                 .doesNotContain("'messages' names");

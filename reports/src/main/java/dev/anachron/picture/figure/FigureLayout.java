@@ -51,18 +51,17 @@ final class FigureLayout {
 
     static Drawing of(Figure figure, String source) {
         FigureLayout layout = new FigureLayout(figure, new Box(0, 0, WIDTH, HEIGHT));
-        return layout.drawing(layout.heading(), source);
+        return layout.drawing(layout.heading(), UNDER_PLOT, source);
     }
 
     static Drawing compact(Figure figure) {
-        return new FigureLayout(figure, PHONE).drawing(0, "");
+        return new FigureLayout(figure, PHONE).drawing(0, UNDER_PLOT, "");
     }
 
     /** The figure without its heading, in simple marks, which a slide can move. */
     static Drawing flat(Figure figure, double width, double height) {
-        // It needs no room for ticks, nor for an empty legend.
-        Drawing drawing = new FigureLayout(figure, new Box(0, 0, width, height + UNDER_PLOT))
-                .drawing(figure.legend().isEmpty() ? -LEGEND_ROW : 0, "");
+        Drawing drawing = new FigureLayout(figure, new Box(0, 0, width, height))
+                .drawing(figure.legend().isEmpty() ? -LEGEND_ROW : 0, 0, "");
         List<Mark> marks = new ArrayList<>();
         List<Text> texts = new ArrayList<>(drawing.texts());
         for (Mark mark : drawing.marks()) {
@@ -77,25 +76,17 @@ final class FigureLayout {
                 marks.add(mark);
             }
         }
-        return new Drawing(
-                drawing.classes(),
-                width,
-                height,
-                drawing.title(),
-                drawing.description(),
-                marks,
-                texts,
-                drawing.omitted());
+        return drawing.with(marks, texts);
     }
 
-    private Drawing drawing(double headingBottom, String source) {
+    private Drawing drawing(double headingBottom, double underPlot, String source) {
         double y = legend(headingBottom);
         double left = left();
         SideLabels beside = new SideLabels(figure, page.width() - MARGIN - left - page.width() / 4);
         double width = Math.rint(page.width() - MARGIN - beside.width() - left);
         BandLabels labels = BandLabels.of(figure, left, width, page.width() - MARGIN);
         double top = Math.rint(y + labels.height());
-        Box plot = new Box(left, top, width, Math.rint(page.height() - UNDER_PLOT - top));
+        Box plot = new Box(left, top, width, Math.rint(page.height() - underPlot - top));
         labels.draw(plot, page.width() - MARGIN, canvas);
         PlotScale place = new PlotScale(figure, plot);
         canvas.add(plot(place, labels.shaded(), canvas));

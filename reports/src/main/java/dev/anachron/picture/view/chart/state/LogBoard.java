@@ -79,13 +79,9 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
         long snapshot = still.snapshot(node);
         List<Tile> tiles = new ArrayList<>();
         for (long slot = first; slot <= snapshot && slot < first + columns; slot++) {
-            tiles.add(new Tile(
-                    (int) (slot - first),
-                    Role.DOWN,
-                    "replaced by a snapshot",
-                    "" + slot,
-                    "snapshot",
-                    slot <= still.committed(node)));
+            int at = (int) (slot - first);
+            boolean sure = slot <= still.committed(node);
+            tiles.add(new Tile(at, Role.DOWN, "in a snapshot", "" + slot, "snapshot", sure));
         }
         SortedMap<Long, Entry> shown = log.subMap(first, first + columns);
         shown.forEach((slot, entry) -> {

@@ -8,7 +8,6 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Cell;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
@@ -25,7 +24,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
@@ -42,7 +40,7 @@ public final class StateChart extends AbstractChart implements Chart {
     private static final int COLUMNS_AT_LEAST = 6;
 
     private static final double GAP = 0.2;
-    private static final double WIDTH = 860;
+    private static final int LETTERS = 70;
 
     public StateChart() {
         super(
@@ -73,17 +71,15 @@ public final class StateChart extends AbstractChart implements Chart {
 
     /** The states at moments that an author chose, with the rows of one variant below those of the other. */
     public static Figure at(List<Judged> variants, List<Long> momentsNanos) {
-        List<List<StatesAtMoment>> stills = variants.stream()
-                .map(judged -> Decisive.states(judged, momentsNanos))
-                .toList();
-        List<StatesAtMoment> shared = stills.stream().flatMap(List::stream).toList();
-        List<Rows> all = IntStream.range(0, variants.size())
-                .mapToObj(i -> Rows.of(
-                        variants.get(i),
-                        stills.get(i),
-                        shared,
-                        variants.size() > 1 ? variants.get(i).variant().name() + ": " : ""))
-                .toList();
+        List<StatesAtMoment> shared = new ArrayList<>();
+        variants.forEach(judged -> shared.addAll(Decisive.states(judged, momentsNanos)));
+        List<Rows> all = new ArrayList<>();
+        for (Judged judged : variants) {
+            int from = all.size() * momentsNanos.size();
+            String prefix = variants.size() > 1 ? judged.variant().name() + ": " : "";
+            all.add(Rows.of(
+                    judged, shared.subList(from, from + momentsNanos.size()), shared, prefix));
+        }
         Rows first = all.get(0);
         String legend = first.board.legend()
                 + (first.board.key().isEmpty() ? "" : "; " + first.board.key())
@@ -162,11 +158,10 @@ public final class StateChart extends AbstractChart implements Chart {
                         .flatMap(still -> rows.nodes.stream()
                                 .flatMap(node -> rows.tiles(still, node, most, false).stream())))
                 .toList();
-        double widest = shown.stream()
-                .mapToDouble(tile -> width(tile.mark(), tile.words()))
-                .max()
-                .orElse(1);
-        int least = Math.min(COLUMNS_AT_LEAST, (int) (WIDTH / widest)) / moments.size();
+        int letters = shown.stream()
+                .mapToInt(tile -> Math.max(tile.mark().length(), tile.words().length()))
+                .reduce(1, Math::max);
+        int least = Math.min(COLUMNS_AT_LEAST, LETTERS / letters) / moments.size();
         int columns = shown.stream()
                 .mapToInt(tile -> before + tile.column() + 1)
                 .reduce(least, Math::max);
@@ -213,24 +208,6 @@ public final class StateChart extends AbstractChart implements Chart {
                 .allMatch(
                         rows -> rows.board instanceof LogBoard && !rows.cut(WHOLE_LOGS / moments));
         return (whole ? WHOLE_LOGS : COLUMNS) / moments;
-    }
-
-    /** The width of a cell in which both texts are large. */
-    private static double width(String mark, String words) {
-        return 16
-                + Math.max(
-                        TextStyle.plain(14, true).width(mark),
-                        TextStyle.plain(14, false).width(words));
-    }
-
-    /** The width in which all cells of a figure have large texts. */
-    public static double width(Figure figure) {
-        return figure.series().stream()
-                        .flatMap(cells -> ((Series.Cells) cells).cells().stream())
-                        .mapToDouble(cell -> width(cell.mark(), cell.words()))
-                        .max()
-                        .orElse(0)
-                / figure.x().fraction(1);
     }
 
     private record Look(Role role, String group) {}
