@@ -11,13 +11,31 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** The version of each object on each node. */
-record ObjectBoard(VersionNotation notation) implements Board {
+/**
+ * The version of each object on each node, and its hints.
+ *
+ * @param stills those of all variants, which share their columns
+ * @param siblings whether the store keeps concurrent versions, whose numbers then order nothing
+ */
+record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolean siblings)
+        implements Board {
+    private static final String HINTS = "hints for ";
+
     @Override
     public String legend() {
-        return "framed: as new as any other node's";
+        return siblings
+                ? "framed: it has the versions of all nodes"
+                : "framed: as new as any other node's";
+    }
+
+    @Override
+    public String key() {
+        return notation.isTime() || siblings ? "" : "2@1 means version 2, given by node 1";
     }
 
     @Override
@@ -25,29 +43,53 @@ record ObjectBoard(VersionNotation notation) implements Board {
         List<Tile> tiles = new ArrayList<>();
         List<String> objects = chosen(still, columns);
         for (String object : objects) {
-            SortedMap<NodeId, Held> holders = still.objects().get(object);
-            if (holders != null && holders.containsKey(node)) {
-                Held held = holders.get(node);
-                boolean newest = held.versions().equals(newest(holders));
+            int at = objects.indexOf(object);
+            Map<NodeId, Held> holders = still.objects().getOrDefault(object, new TreeMap<>());
+            Held held = holders.get(node);
+            Held hint = still.hints().getOrDefault(object, new TreeMap<>()).get(node);
+            String hinted = hint == null || hint.value().isEmpty() ? "" : hint(still, node);
+            if (hint != null
+                    && !hinted.isEmpty()
+                    && (held == null || held.value().isEmpty())) {
+                String mark = object + " = " + hint.value();
+                tiles.add(new Tile(at, Role.READ, "kept for another node", mark, hinted, false));
+            } else if (held != null) {
+                boolean newest = isNewest(held.versions(), holders);
+                String best = siblings ? "all versions" : "the newest version";
+                String other = siblings ? "not all versions" : "another version, or none";
+                // Only a node's card has the vector.
+                String card = still.field(node, "version of " + object);
                 tiles.add(new Tile(
-                        objects.indexOf(object),
+                        at,
                         newest ? Role.UPDATE : Role.DOWN,
-                        newest ? "the newest version" : "another version, or none",
+                        newest ? best : other,
                         object + " = "
                                 + (held.versions().versions().isEmpty() ? "–" : held.value()),
-                        held.versions().text(notation),
+                        (card.isEmpty() ? held.versions().text(notation) : card)
+                                + (hinted.isEmpty() ? "" : "; " + hinted),
                         newest));
             }
         }
         return tiles;
     }
 
+    /** The card names the nodes for which hints are kept, but not for which object. */
+    private static String hint(StatesAtMoment still, NodeId node) {
+        Set<String> homes = still.details(node).keySet();
+        homes.removeIf(name -> !name.startsWith(HINTS));
+        return homes.size() == 1 ? homes.iterator().next().replace(HINTS, "hint for ") : "hint";
+    }
+
     /** The objects to show. Those on which nodes disagree come first. */
-    private static List<String> chosen(StatesAtMoment still, int columns) {
-        return still.objects().entrySet().stream()
+    private List<String> chosen(StatesAtMoment still, int columns) {
+        return stills.stream()
+                .filter(one -> one.atNanos() == still.atNanos())
+                .flatMap(one -> Stream.of(one.objects(), one.hints()))
+                .flatMap(objects -> objects.entrySet().stream())
                 .sorted(Comparator.comparing(object -> agreed(object.getValue())))
-                .limit(columns)
                 .map(Map.Entry::getKey)
+                .distinct()
+                .limit(columns)
                 .sorted()
                 .toList();
     }
@@ -56,15 +98,12 @@ record ObjectBoard(VersionNotation notation) implements Board {
         return holders.values().stream().map(Held::versions).distinct().count() == 1;
     }
 
-    /**
-     * The newest version. Of siblings, the newest one counts; if it is the same, the larger set is
-     * newer.
-     */
-    private static HeldVersions newest(SortedMap<NodeId, Held> holders) {
+    private boolean isNewest(HeldVersions own, Map<NodeId, Held> holders) {
         return holders.values().stream()
                 .map(Held::versions)
-                .max(Comparator.comparing(HeldVersions::newest)
-                        .thenComparingInt(HeldVersions::count))
-                .orElseThrow();
+                .allMatch(other -> siblings
+                        ? other.count() <= own.count()
+                                && own.versions().containsAll(other.versions())
+                        : other.newest().compareTo(own.newest()) <= 0);
     }
 }

@@ -14,7 +14,10 @@ import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
+import dev.anachron.report.SystemDifferences;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Timestamps;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,10 +34,13 @@ public final class StateChart extends AbstractChart implements Chart {
     private static final int NODES_AT_MOST = 9;
 
     private static final int COLUMNS = 10;
-    /** Wider cells would look empty. */
+    /** Logs get more columns if they are then whole. */
+    private static final int WHOLE_LOGS = 16;
+    /** Wider cells would look empty, unless their texts are long. */
     private static final int COLUMNS_AT_LEAST = 6;
 
     private static final double GAP = 0.2;
+    private static final int LETTERS = 70;
 
     public StateChart() {
         super(
@@ -57,7 +63,7 @@ public final class StateChart extends AbstractChart implements Chart {
 
     @Override
     public Figure draw(Judged judged) {
-        Rows rows = Rows.of(judged, Decisive.states(judged), "");
+        Rows rows = Rows.of(judged, Decisive.states(judged), Decisive.states(judged), "");
         List<String> moments = Decisive.of(judged).stream().map(Decisive::text).toList();
         StatesAtMoment last = rows.stills.get(rows.stills.size() - 1);
         return figure(heading(judged, rows.board, last, rows.nodes), List.of(rows), moments, false);
@@ -65,15 +71,21 @@ public final class StateChart extends AbstractChart implements Chart {
 
     /** The states at moments that an author chose, with the rows of one variant below those of the other. */
     public static Figure at(List<Judged> variants, List<Long> momentsNanos) {
-        List<Rows> all = variants.stream()
-                .map(judged -> Rows.of(
-                        judged,
-                        Decisive.states(judged, momentsNanos),
-                        variants.size() > 1 ? judged.variant().name() + ": " : ""))
-                .toList();
+        List<StatesAtMoment> shared = new ArrayList<>();
+        variants.forEach(judged -> shared.addAll(Decisive.states(judged, momentsNanos)));
+        List<Rows> all = new ArrayList<>();
+        for (Judged judged : variants) {
+            int from = all.size() * momentsNanos.size();
+            String prefix = variants.size() > 1 ? judged.variant().name() + ": " : "";
+            all.add(Rows.of(
+                    judged, shared.subList(from, from + momentsNanos.size()), shared, prefix));
+        }
         Rows first = all.get(0);
         String legend = first.board.legend()
-                + (all.stream().anyMatch(Rows::cut) ? "; only a part of each node's data fits" : "")
+                + (first.board.key().isEmpty() ? "" : "; " + first.board.key())
+                + (all.stream().anyMatch(rows -> rows.cut(most(all)))
+                        ? "; only a part of each node's data fits"
+                        : "")
                 + (variants.stream()
                                 .anyMatch(one ->
                                         one.variant().setup().cluster().nodes().size()
@@ -91,8 +103,12 @@ public final class StateChart extends AbstractChart implements Chart {
     /** The nodes of one variant, whose names follow the prefix. */
     private record Rows(
             Board board, List<StatesAtMoment> stills, List<NodeId> nodes, String prefix) {
-        static Rows of(Judged judged, List<StatesAtMoment> stills, String prefix) {
-            Board board = StateChart.board(judged, stills);
+        static Rows of(
+                Judged judged,
+                List<StatesAtMoment> stills,
+                List<StatesAtMoment> shared,
+                String prefix) {
+            Board board = StateChart.board(judged, stills, shared);
             StatesAtMoment last = stills.get(stills.size() - 1);
             // If not all nodes fit, those with data come first.
             List<NodeId> all = judged.variant().setup().cluster().nodes();
@@ -105,10 +121,12 @@ public final class StateChart extends AbstractChart implements Chart {
             return new Rows(board, stills, nodes, prefix);
         }
 
+        /** That all nodes are replicas needs no column. */
         boolean hasConditions() {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
-                            .anyMatch(node -> !still.condition(node).isEmpty()));
+                            .map(still::condition)
+                            .anyMatch(role -> !role.isEmpty() && !role.equals("replica")));
         }
 
         /** A node's role, or that it is down, stands in the column before its data. */
@@ -123,8 +141,7 @@ public final class StateChart extends AbstractChart implements Chart {
             return tiles;
         }
 
-        boolean cut() {
-            int most = COLUMNS / stills.size();
+        boolean cut(int most) {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
                             .anyMatch(node -> board.tiles(still, node, most + 1).size()
@@ -135,11 +152,19 @@ public final class StateChart extends AbstractChart implements Chart {
     private static Figure figure(
             Figure.Heading heading, List<Rows> all, List<String> moments, boolean conditions) {
         int before = conditions ? 1 : 0;
-        int columns = before
-                + all.stream()
-                        .mapToInt(rows -> columns(rows.board, rows.stills, rows.nodes))
-                        .max()
-                        .orElseThrow();
+        int most = most(all);
+        List<Tile> shown = all.stream()
+                .flatMap(rows -> rows.stills.stream()
+                        .flatMap(still -> rows.nodes.stream()
+                                .flatMap(node -> rows.tiles(still, node, most, false).stream())))
+                .toList();
+        int letters = shown.stream()
+                .mapToInt(tile -> Math.max(tile.mark().length(), tile.words().length()))
+                .reduce(1, Math::max);
+        int least = Math.min(COLUMNS_AT_LEAST, LETTERS / letters) / moments.size();
+        int columns = shown.stream()
+                .mapToInt(tile -> before + tile.column() + 1)
+                .reduce(least, Math::max);
         Map<Look, List<Cell>> cells = new LinkedHashMap<>();
         List<Figure.Band> bands = new ArrayList<>();
         for (int i = 0; i < moments.size(); i++) {
@@ -147,8 +172,7 @@ public final class StateChart extends AbstractChart implements Chart {
             int row = 0;
             for (Rows rows : all) {
                 for (NodeId node : rows.nodes) {
-                    for (Tile tile :
-                            rows.tiles(rows.stills.get(i), node, columns - before, conditions)) {
+                    for (Tile tile : rows.tiles(rows.stills.get(i), node, most, conditions)) {
                         Vertex at = new Vertex(left + before + tile.column() + 0.5, row);
                         cells.computeIfAbsent(
                                         new Look(tile.role(), tile.group()),
@@ -171,34 +195,45 @@ public final class StateChart extends AbstractChart implements Chart {
                                 .toList()),
                 cells.entrySet().stream()
                         .map(one -> (Series) new Series.Cells(
-                                one.getKey().group, one.getKey().role, 0.94, 0.7, one.getValue()))
+                                one.getKey().group, one.getKey().role, 0.94, 0.86, one.getValue()))
                         .toList(),
                 bands,
                 List.of());
     }
 
-    /** The number of columns with content, for each moment. */
-    private static int columns(Board board, List<StatesAtMoment> stills, List<NodeId> nodes) {
-        int most = COLUMNS / stills.size();
-        int used = stills.stream()
-                .flatMap(still ->
-                        nodes.stream().flatMap(node -> board.tiles(still, node, most).stream()))
-                .mapToInt(tile -> tile.column() + 1)
-                .max()
-                .orElse(0);
-        return Math.max(used, COLUMNS_AT_LEAST / stills.size());
+    /** The limit of columns with data, for each moment. */
+    private static int most(List<Rows> all) {
+        int moments = all.get(0).stills.size();
+        boolean whole = all.stream()
+                .allMatch(
+                        rows -> rows.board instanceof LogBoard && !rows.cut(WHOLE_LOGS / moments));
+        return (whole ? WHOLE_LOGS : COLUMNS) / moments;
     }
 
     private record Look(Role role, String group) {}
 
-    private static Board board(Judged judged, List<StatesAtMoment> stills) {
+    private static Board board(
+            Judged judged, List<StatesAtMoment> stills, List<StatesAtMoment> shared) {
         StatesAtMoment last = stills.get(stills.size() - 1);
-        if (last.logs().values().stream().anyMatch(log -> !log.isEmpty())) {
-            return LogBoard.of(stills, judged.run().trace().shards());
+        if (last.logs().entrySet().stream()
+                .anyMatch(log -> !log.getValue().isEmpty() || last.snapshot(log.getKey()) > 0)) {
+            return LogBoard.of(shared, judged.run().trace().shards());
         }
-        return last.objects().isEmpty()
+        return last.objects().isEmpty() && last.hints().isEmpty()
                 ? new FieldBoard()
-                : new ObjectBoard(Timestamps.notation(judged.run().trace()));
+                : new ObjectBoard(
+                        shared, Timestamps.notation(judged.run().trace()), keepsSiblings(judged));
+    }
+
+    /** Concurrent versions may never meet in a run, so the set-up counts, too. */
+    private static boolean keepsSiblings(Judged judged) {
+        return SystemDifferences.keepsSiblings(
+                        judged.variant().setup().cluster().settings())
+                || judged.run()
+                        .trace()
+                        .of(Noted.class)
+                        .anyMatch(noted -> noted.fact() instanceof Fact.Stored stored
+                                && stored.holding() == Fact.Stored.Holding.BESIDE);
     }
 
     private static String described(Board board, StatesAtMoment still, List<NodeId> nodes) {
@@ -215,7 +250,7 @@ public final class StateChart extends AbstractChart implements Chart {
             Judged judged, Board board, StatesAtMoment still, List<NodeId> nodes) {
         return TitleWords.summary(
                 title(judged),
-                List.of(board.legend(), Decisive.broken(judged)),
+                List.of(board.legend(), Decisive.broken(judged), board.key()),
                 described(board, still, nodes),
                 nodes.stream()
                                 .allMatch(node ->
