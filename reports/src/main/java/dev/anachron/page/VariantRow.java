@@ -105,7 +105,12 @@ public record VariantRow(
 
     /** @param all the table's variants; if one shows its outages, all do, since an empty cell would read as no outage */
     static VariantRow of(
-            Judged judged, List<Judged> all, String anchor, String story, String promise, VariantHeadline mark) {
+            Judged judged,
+            List<Judged> all,
+            String anchor,
+            String story,
+            String promise,
+            VariantHeadline mark) {
         return new VariantRow(
                 anchor,
                 judged.variant().name(),

@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.picture.view.ValueColours;
-
 import dev.anachron.answer.ResultSentences;
 import dev.anachron.answer.Story;
 import dev.anachron.answer.VariantHeadline;
@@ -17,6 +15,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.PictureKind;
+import dev.anachron.picture.view.ValueColours;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.picture.view.timeline.CloseUp;
@@ -271,7 +270,12 @@ public record VariantView(
      * @param scene the number and context of the section
      * @param films converts a film into the text for the page
      */
-    static VariantView of(Judged judged, Scene scene, Report report, Function<Film, String> films, ValueColours colours) {
+    static VariantView of(
+            Judged judged,
+            Scene scene,
+            Report report,
+            Function<Film, String> films,
+            ValueColours colours) {
         RunSummary summary = report.summary();
 
         TimeSpan reference = summary.focus(report.main())

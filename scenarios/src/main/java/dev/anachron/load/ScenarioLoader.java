@@ -320,7 +320,9 @@ public final class ScenarioLoader {
                 tags,
                 seed,
                 variants.all,
-                toReaders.after(variants.changed, variants.unanswered).withOutdated(variants.outdatedStories));
+                toReaders
+                        .after(variants.changed, variants.unanswered)
+                        .withOutdated(variants.outdatedStories));
         Mapping kept = told.within(root);
         // A result must not pass a changed set-up off as the author's.
 

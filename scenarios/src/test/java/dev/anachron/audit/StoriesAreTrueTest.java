@@ -1,7 +1,5 @@
 package dev.anachron.audit;
 
-import dev.anachron.picture.view.ValueColours;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Answer;
@@ -22,6 +20,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.page.HighlightSelector;
+import dev.anachron.picture.view.ValueColours;
 import dev.anachron.picture.view.story.StepDiagram;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmRecorder;

@@ -55,8 +55,8 @@ class CaveatsTest {
             run crash-of-the-leader --no-report --set cluster.nodes=1                  | The fault 'power-cut' loses them
             run crash-delivers-delayed --no-report                                     | Messages outlive their sender: those of n1 still arrived after it crashed at 2.000 s. To lose them, use 'loss' or a partition
             run crash-delivers-delayed --no-report --set faults.1.delay.by=100ms..400ms | Messages outlive their sender
-            run causal-not-named --no-report                                           | linearizability, causal consistency
-            run causal-not-named --no-report                                           | Also, causal consistency was violated
+            run causal-not-named --no-report                                           | causal consistency, linearizability
+            run causal-not-named --no-report                                           | an effect was seen without its cause
             sweep causal-not-named --seeds 1..2                                        | causal consistency
             sweep fixed-timeout                                                        | and 'election-timeout' has no range
             """)
@@ -75,7 +75,7 @@ class CaveatsTest {
             crash-delivers-delayed | --set faults.1.at=1s                    | outlive
             crash-delivers-delayed | --set faults.1.delay.to=n2              | outlive
             crash-delivers-delayed | --set cluster.settings.replication=sync | outlive
-            causal-not-named       | --variant base                          | causal consistency
+            causal-not-named       | --variant one-log                       | without its cause
             """)
     void aClueNeedsItsMechanism(String file, String options, String clue) {
         assertThat(said("run " + file + " --no-report " + options))

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 /** Reads the values and their colours off all diagrams of a page. */
 final class ColourChecks {
     /** A text that names the only object of its lane, and all of its value. */
-    private static final Pattern VALUE = Pattern.compile("(?:[a-z ]+, )?(\\w+=(?:[\\w-]+|\"[^\"…]*\"))");
+    private static final Pattern VALUE =
+            Pattern.compile("(?:[a-z ]+, )?(\\w+=(?:[\\w-]+|\"[^\"…]*\"))");
 
     /** Of 255. A difference of 5 is not seen in print. */
     static final double LEAST_GREY = 12;

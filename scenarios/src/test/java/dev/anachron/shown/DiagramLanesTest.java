@@ -66,7 +66,8 @@ class DiagramLanesTest {
     @ParameterizedTest
     @CsvSource({"snapshot-rules", "when-chosen", "session-rules", "names-of-levels"})
     void aRestartAndTheEndOfAnEntryHaveWords(String name) throws Exception {
-        DiagramsAreTrueTest.check(name, Shown.of(new Library().find(name).text()).report());
+        DiagramsAreTrueTest.check(
+                name, Shown.of(new Library().find(name).text()).report());
     }
 
     @Test

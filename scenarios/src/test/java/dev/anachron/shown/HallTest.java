@@ -157,8 +157,10 @@ class HallTest {
 
     @Test
     void aChangedVariantKeepsItsStoryWithAWarning() throws Exception {
-        String yaml = pair(REVEAL).replace("read-index: {", "read-index: { story: It asks a majority.,");
-        assertThat(Shown.of(yaml).variant("read-index").row().about()).isEqualTo("It asks a majority.");
+        String yaml =
+                pair(REVEAL).replace("read-index: {", "read-index: { story: It asks a majority.,");
+        assertThat(Shown.of(yaml).variant("read-index").row().about())
+                .isEqualTo("It asks a majority.");
         Shown changed = Shown.of(yaml, "network.latency=11ms");
         assertThat(changed.variant("read-index").row().about())
                 .isEqualTo("Before the change: It asks a majority.");

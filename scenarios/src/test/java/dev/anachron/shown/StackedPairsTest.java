@@ -93,7 +93,8 @@ class StackedPairsTest {
 
     @Test
     void aCausalViolationStandsBesideItsCure() throws Exception {
-        assertThat(Shown.words(pair(Shown.ofFile("stacked-causal")))).contains("read link", "read photo");
+        assertThat(Shown.words(pair(Shown.ofFile("stacked-causal"))))
+                .contains("read link", "read photo");
     }
 
     @Test

@@ -1,10 +1,9 @@
 package dev.anachron.scenario;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-
-import java.util.List;
 
 /**
  * The author's texts for readers, besides the story.

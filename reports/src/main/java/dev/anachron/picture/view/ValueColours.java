@@ -1,6 +1,5 @@
 package dev.anachron.picture.view;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.picture.model.Role;
 import dev.anachron.player.HeldValues;
@@ -12,7 +11,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,7 +31,9 @@ public final class ValueColours {
      */
     public ValueColours(List<Judged> variants, List<List<String>> lanes) {
         Map<String, List<String>> neighbours = new LinkedHashMap<>();
-        for (List<String> lane : Stream.concat(variants.stream().flatMap(ValueColours::held), lanes.stream()).toList()) {
+        for (List<String> lane : Stream.concat(
+                        variants.stream().flatMap(ValueColours::held), lanes.stream())
+                .toList()) {
             for (int i = 0; i < lane.size(); i++) {
                 neighbours
                         .computeIfAbsent(lane.get(i), first -> new ArrayList<>())
@@ -50,7 +50,8 @@ public final class ValueColours {
                 .limit(OfferedLoad.hasWorkload(judged) ? 0 : OF_SCRIPT)
                 .forEach(one -> Stream.ofNullable(one.value())
                         .filter(value -> !Value.isEmpty(value))
-                        .forEach(value -> byPlace.computeIfAbsent(List.of(one.node(), one.key()), first -> new ArrayList<>())
+                        .forEach(value -> byPlace.computeIfAbsent(
+                                        List.of(one.node(), one.key()), first -> new ArrayList<>())
                                 .add(text(one.key(), value))));
         return byPlace.values().stream();
     }

@@ -9,7 +9,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.CauseNames;
-import dev.anachron.report.messages.Cure;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.SlideContent;

@@ -250,7 +250,9 @@ public final class DiagramRow {
     }
 
     private String leftOut() {
-        List<String> each = halves.stream().map(one -> one.picture().diagram.leftOut().text()).toList();
+        List<String> each = halves.stream()
+                .map(one -> one.picture().diagram.leftOut().text())
+                .toList();
         boolean alike = each.stream().distinct().count() == 1;
         String parts = alike
                 ? each.get(0)
