@@ -135,7 +135,9 @@ public final class DiagramRow {
 
     /** The largest of these ascending factors at which the lanes fit, every text stays as it is, and hardly more are crossed. */
     public double scale(Box each, List<Double> factors) {
+        boolean crowded = halves.stream().anyMatch(one -> one.picture().diagram.isCrowded());
         List<Double> fitting = factors.stream()
+                .filter(factor -> !crowded)
                 .filter(factor -> factor > 1 && leastHeight() * factor <= each.height())
                 .toList();
         List<DiagramSheet> plain = fitting.isEmpty() ? List.of() : sheets(each, 1);
