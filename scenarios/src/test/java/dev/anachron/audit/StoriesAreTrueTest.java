@@ -70,8 +70,11 @@ class StoriesAreTrueTest {
     /** The stories of generated runs have more kinds of claims. */
     private static final int KINDS = 15;
 
-    /** In 295, a row of the steps tells a refusal. In 549, a leader answers before it saves. */
-    private static final List<Long> RARE = List.of(295L, 549L);
+    /**
+     * With these, the first 30 runs meet every kind of sentence. In 136, the steps tell a log and a repeated answer,
+     * and in 295 a refusal. In 549, a leader answers before it saves.
+     */
+    private static final List<Long> RARE = List.of(136L, 295L, 549L);
 
     /** The kinds of sentences that the auditors must meet in generated runs. */
     private static final List<String> SENTENCES = List.of(
