@@ -125,6 +125,8 @@ public final class ShownRequests {
                 .filter(one -> Math.abs(one.latencyNanos() - nanos) <= nanos / TENTH)
                 .min(Comparator.comparing((Operation one) -> stopsAround.applyAsLong(one) == 0)
                         .thenComparing(one -> faultsAround.applyAsLong(one) == 0)
+                        // A read of nothing does not show that reads were fresh.
+                        .thenComparing(one -> reads && !latency && Value.isEmpty(one.value()))
                         .thenComparing(one -> distanceToFirstFault(one, faults))
                         .thenComparing(Operation::id));
     }

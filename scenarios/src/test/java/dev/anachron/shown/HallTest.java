@@ -1,5 +1,8 @@
 package dev.anachron.shown;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.report.messages.SlideContent;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
@@ -98,6 +101,31 @@ class HallTest {
     void aSingleRequestKeepsItsStep() throws Exception {
         Shown shown = Shown.of(pair(REVEAL).replace("Ann 1.2s, ", ""));
         assertThat(texts(slide(shown, "slide-1-step-1"), "read x → ?")).hasSize(2);
+    }
+
+    @Test
+    void stepsGoForwardIfTheVariantsOrderTheirRequestsDifferently() throws Exception {
+        Shown shown = Shown.of(pair(REVEAL)
+                .replace("[Ann 1.2s, Cat 1.5s]", "[Ann 300ms, Ann 1.2s, Cat 1s]")
+                .replace("reads: read-index }", "reads: read-index, script.3.at: 1s }"));
+        assertThat(SlideContent.of(shown.report()).get(0).steps())
+                .containsExactly(
+                        List.of(1200 * SimTime.MILLI, 1000 * SimTime.MILLI),
+                        List.of(1500 * SimTime.MILLI, 1200 * SimTime.MILLI));
+    }
+
+    @Test
+    void anAimedPairOfEqualHalvesLeavesTheAutomaticOne() throws Exception {
+        Shown shown = Shown.of(pair("bare: false").replace("[Ann 1.2s, Cat 1.5s]", "[Ann 300ms]"));
+        assertThat(Shown.words(slide(shown, "slide-1"))).doesNotContain("read x");
+        assertThat(Shown.words(slide(shown, "side-by-side"))).contains("read x → 1, stale");
+    }
+
+    @Test
+    void onlyAnUnknownFieldGetsANoticeWithTheRightNames() throws Exception {
+        assertThat(run(pair("lanes: { voted for: vote }")).err()).doesNotContain("'lanes'");
+        assertThat(run(pair("lanes: { voted: vote }")).err())
+                .containsSubsequence("'lanes' names 'voted'", "show only", "voted for");
     }
 
     @Test

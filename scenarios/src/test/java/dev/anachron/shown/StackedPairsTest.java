@@ -170,6 +170,20 @@ class StackedPairsTest {
                 .contains(words);
     }
 
+    @Test
+    void aFreshReadReturnsAValue() throws Exception {
+        Shown shown = Shown.ofFile("stacked-healthy-no-read", "cluster={ protocol: quorum, nodes: 1 }", "network.latency=10ms", "clients.2.rate=2/s");
+        assertThat(Shown.words(shown.variant("base").glance().drawing())).containsPattern("read x → \\d");
+    }
+
+    @Test
+    void aReadIsNoCounterpartOfAWrite() throws Exception {
+        assertThat(pair(Shown.ofFile("stacked-stuck-reader")).texts())
+                .filteredOn(text -> text.words().matches("(add|read) .*"))
+                .hasSize(4)
+                .allMatch(text -> text.words().startsWith("add"));
+    }
+
     private static List<Drawing> slides(Shown shown, String name) {
         return shown.page().slides().of("").stream()
                 .filter(one -> one.name().equals(name))

@@ -213,11 +213,12 @@ public final class RunCommand extends Subcommand {
         Optional<ShortTranscript> summary = json ? Optional.empty() : Optional.of(tell(report));
         EarlierFiles earlier = EarlierFiles.in(folder);
         headline.works(noReport ? "writing the result" : "writing the page");
+        Report shown = report;
         try {
             if (noReport) {
                 ResultWriter.finish(report, loaded, request, draft, Rendering.NOTHING);
             } else {
-                showAndWrite(report, loaded, request, draft);
+                shown = showAndWrite(report, loaded, request, draft);
             }
         } finally {
             headline.rests();
@@ -231,7 +232,7 @@ public final class RunCommand extends Subcommand {
             ChartPaths.steps(report, folder).forEach(terminal().out()::println);
         }
         if (!noReport) {
-            SlideLines.print(report, folder, terminal(), json);
+            SlideLines.print(shown, folder, terminal(), json);
         }
         charts.tellMissing(
                 folder,
@@ -257,13 +258,14 @@ public final class RunCommand extends Subcommand {
 
     /**
      * Repeats the runs for the states that the page shows, then writes. This needs more memory than the run. Without
-     * enough of it, the run is kept nevertheless.
+     * enough of it, the run is kept nevertheless. Returns the report with these states.
      */
-    private void showAndWrite(Report report, Loaded loaded, String request, ResultDraft draft)
+    private Report showAndWrite(Report report, Loaded loaded, String request, ResultDraft draft)
             throws CannotWriteException {
         try {
             Report shown = Runs.shown(report).withSets(arguments.sets);
             ResultWriter.finish(shown, loaded, request, draft, charts.rendering());
+            return shown;
         } catch (OutOfMemoryError e) {
             draft.close();
             Path folder = draft.folder();
