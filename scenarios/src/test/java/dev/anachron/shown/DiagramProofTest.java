@@ -96,9 +96,22 @@ class DiagramProofTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"joint-consensus, true", "one-then-zero, false"})
-    void aCrowdedPictureHasANotice(String name, boolean crowded, @TempDir Path out) {
-        Ran ran = Ran.of("run", name, "--charts", "side-by-side", "--out", out.toString());
+    @CsvSource(delimiter = '|', textBlock = """
+            joint-consensus | []                                                | true
+            joint-consensus | [{ state: 1s }]                                   | true
+            joint-consensus | [{ arrows: election 0s, variants: [joint, in-one-step] }] | false
+            one-then-zero   | []                                                | false
+            """)
+    void aCrowdedPictureHasANotice(String name, String slides, boolean crowded, @TempDir Path out) {
+        Ran ran = Ran.of(
+                "run",
+                name,
+                "--set",
+                "slides=" + slides,
+                "--charts",
+                "side-by-side",
+                "--out",
+                out.toString());
         assertThat(ran.err()
                         .contains(
                                 "side-by-side.png is crowded. Choose its requests with 'slides:'"))

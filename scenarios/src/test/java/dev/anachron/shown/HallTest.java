@@ -1,10 +1,8 @@
 package dev.anachron.shown;
 
-import dev.anachron.base.SimTime;
-import dev.anachron.report.messages.SlideContent;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.cli.Ran;
 import dev.anachron.page.Slides;
 import dev.anachron.picture.layout.Marks;
@@ -13,6 +11,7 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
+import dev.anachron.report.messages.SlideContent;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -172,8 +172,13 @@ class StackedPairsTest {
 
     @Test
     void aFreshReadReturnsAValue() throws Exception {
-        Shown shown = Shown.ofFile("stacked-healthy-no-read", "cluster={ protocol: quorum, nodes: 1 }", "network.latency=10ms", "clients.2.rate=2/s");
-        assertThat(Shown.words(shown.variant("base").glance().drawing())).containsPattern("read x → \\d");
+        Shown shown = Shown.ofFile(
+                "stacked-healthy-no-read",
+                "cluster={ protocol: quorum, nodes: 1 }",
+                "network.latency=10ms",
+                "clients.2.rate=2/s");
+        assertThat(Shown.words(shown.variant("base").glance().drawing()))
+                .containsPattern("read x → \\d");
     }
 
     @Test

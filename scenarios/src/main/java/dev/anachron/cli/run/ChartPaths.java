@@ -21,9 +21,7 @@ final class ChartPaths {
     static List<String> lines(Report report, Path folder) {
         // An author may compare any two variants, and a shorter outage may have its price.
         boolean cure = Rivals.ofCost(report).noneMatch(Rivals::haveSameFaults)
-                && report.scenario().told().slides().stream()
-                        .noneMatch(
-                                one -> !one.arrows().isEmpty() && one.variants().size() == 2);
+                && report.scenario().told().slides().stream().noneMatch(AimedSlide::hasTwoDiagrams);
         return Stream.of(
                         line("Overview: ", "overview", folder),
                         line("Slide: ", "why", folder),

@@ -12,6 +12,7 @@ import dev.anachron.report.messages.CauseNames;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.SlideContent;
+import dev.anachron.scenario.AimedSlide;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,24 +43,25 @@ final class SlideLines {
             String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
             slide.notices().forEach(notice -> terminal.err().println(start + notice));
         }
-        if (report.scenario().told().slides().isEmpty()) {
-            crowded(report, folder)
-                    .ifPresent(name -> terminal.err()
-                            .println("Note: " + name
-                                    + ".png is crowded. Choose its requests with 'slides:'."));
-        }
+        crowded(report, folder)
+                .ifPresent(name -> terminal.err()
+                        .println("Note: " + name
+                                + ".png is crowded. Choose its requests with 'slides:'."));
     }
 
-    /** The first automatic diagram that was written and is crowded. */
+    /** The first automatic diagram that was written, is crowded, and has no aimed slide in its place. */
     private static Optional<String> crowded(Report report, Path folder) {
         Judged main = report.main();
+        List<AimedSlide> aimed = report.scenario().told().slides();
         Path own = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
         if (Files.exists(folder.resolve("charts").resolve(MessageSlides.SIDE_BY_SIDE + ".png"))
+                && aimed.stream().noneMatch(AimedSlide::hasTwoDiagrams)
                 && MessageSlides.isPairCrowded(report)) {
             return Optional.of(MessageSlides.SIDE_BY_SIDE);
         }
         return Optional.of(MessageSlides.MESSAGES)
-                .filter(name -> Files.exists(own.resolve("charts").resolve(name + ".png"))
+                .filter(name -> aimed.isEmpty()
+                        && Files.exists(own.resolve("charts").resolve(name + ".png"))
                         && MessageDiagram.of(main, report.summary()).isCrowded());
     }
 
