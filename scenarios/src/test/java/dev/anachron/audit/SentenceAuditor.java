@@ -84,7 +84,8 @@ record SentenceAuditor(Judged judged, Audits audits) {
         for (Reason wait : trace().reasons()) {
             if (!appending.contains(wait.cause())) {
                 continue;
-            } else if (wait.why().contains("to store the entry")) {
+            }
+            if (wait.why().contains("to store the entry")) {
                 audits.expect("to store", wait.why(), saving.contains(wait.cause()));
             } else if (wait.why().contains("the entry in memory")) {
                 audits.expect("in memory", wait.why(), !saving.contains(wait.cause()));
