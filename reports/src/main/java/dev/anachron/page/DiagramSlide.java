@@ -25,14 +25,12 @@ import dev.anachron.scenario.SetupValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lays out a slide with one space-time diagram, or with two side by side. */
 public final class DiagramSlide {
     private static final double WIDTH = 1000;
     private static final double SEVERAL_WIDTH = 1140;
-    private static final int LARGEST_POINTS = 18;
     private static final TextStyle SETTINGS = TextStyle.plain(19, true);
     private static final Style.Classes CLASSES = new Style.Classes("diagram");
 
@@ -110,18 +108,13 @@ public final class DiagramSlide {
                 !wishes.bare);
         double width = pictures.size() == 1 ? WIDTH : SEVERAL_WIDTH;
         double each = row.widthOfEach(width);
+        Slide empty = slide(true, Drawing.NONE);
         double room = Math.min(
-                slide(true, Drawing.NONE).room(width),
-                slide(wishes.steps.isEmpty(), Drawing.NONE).room(width));
+                empty.room(width), slide(wishes.steps.isEmpty(), Drawing.NONE).room(width));
         double top = writeHeadings(new Canvas(), each, true);
         double foot = row.writeFoot(new Canvas(), width, 0);
         Box body = new Box(0, top, each, Math.max(row.leastHeight(), room - top - foot));
-        double perPoint = 1 / (DiagramRow.TYPE * slide(true, Drawing.NONE).points(width));
-        double scale = row.scale(
-                body,
-                IntStream.rangeClosed(1, LARGEST_POINTS)
-                        .mapToObj(size -> size * perPoint)
-                        .toList());
+        double scale = row.scale(body, empty.points(width));
         List<Slide> slides = new ArrayList<>();
         for (int step = -1; step < wishes.steps.size(); step++) {
             boolean whole = step < 0;
@@ -143,8 +136,7 @@ public final class DiagramSlide {
                     whole ? description() : "A space-time diagram up to an open request.");
             for (int i = 0; i < pictures.size(); i++) {
                 long untilNanos = whole ? SimTime.NEVER : wishes.steps.get(step).get(i);
-                drawing = drawing.under(Marks.moved(
-                        row.draw(i, body, scale, untilNanos), i * (each + DiagramRow.GAP), top));
+                drawing = drawing.under(row.draw(i, body, scale, untilNanos));
             }
             slides.add(slide(whole, Marks.moved(drawing, 0, spare)));
         }

@@ -7,12 +7,10 @@ import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Drawing;
-import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Text;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.story.StoryDiagram;
@@ -81,8 +79,7 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
 
     private Drawing draw(double width, double row) {
         Canvas canvas = new Canvas();
-        List<Mark> marks = new ArrayList<>();
-        List<Text> texts = new ArrayList<>();
+        Drawing body = Drawing.NONE;
         List<String> description = new ArrayList<>();
         List<Drawing> halves = pair.draw(width, row);
         double bottom = -GAP;
@@ -95,17 +92,18 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
             HalfHeading heading = headings.get(i);
             Drawing half = halves.get(i);
             double top = write(canvas, heading, width, bottom + GAP) + 4;
-            Marks.simple(half.marks()).forEach(mark -> marks.add(Marks.moved(mark, 0, top)));
-            half.texts().forEach(text -> texts.add(text.moved(0, top)));
+            body = body.under(Marks.moved(half, 0, top));
             description.add(
                     heading.settings() + ": " + heading.outcome() + " " + half.description());
             bottom = top + half.height();
         }
-        Drawing frame = canvas.drawing(
-                new Style.Classes("diagram"), width, bottom, "", String.join(" ", description));
-        marks.addAll(frame.marks());
-        texts.addAll(frame.texts());
-        return frame.with(marks, texts);
+        return canvas.drawing(
+                        new Style.Classes("diagram"),
+                        width,
+                        bottom,
+                        "",
+                        String.join(" ", description))
+                .under(body);
     }
 
     /** Lines break between settings, and the outcome follows the last if it fits. Returns the lower end. */

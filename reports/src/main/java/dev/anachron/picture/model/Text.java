@@ -38,6 +38,12 @@ public record Text(String words, Position at, Anchor anchor, TextStyle lettering
                 words, new Position(at.x() + right, at.y() + down), anchor, lettering, rest);
     }
 
+    public Text scaled(double scale) {
+        TextStyle look =
+                new TextStyle(lettering.size() * scale, lettering.bold(), lettering.style());
+        return new Text(words, new Position(at.x() * scale, at.y() * scale), anchor, look, rest);
+    }
+
     public Text saying(String other) {
         return new Text(other, at, anchor, lettering, rest);
     }

@@ -30,13 +30,11 @@ import java.util.stream.Stream;
 
 /** One diagram, or two side by side. They share rows, colours, footnotes, a legend and the size of their type. */
 public final class DiagramRow {
-    /** The size of an arrow's label before it grows. */
-    public static final double TYPE = DiagramGrid.SMALL.size();
-
     public static final double GAP = 36;
 
     private static final TextStyle FOOTNOTE = TextStyle.plain(15, false);
     private static final TextStyle LEGEND = TextStyle.muted(13);
+    private static final int LARGEST_POINTS = 18;
     private static final int FAULTS_AT_MOST = 3;
     private static final double LEAST_STEP = 44;
 
@@ -133,12 +131,17 @@ public final class DiagramRow {
         return head() + LEAST_STEP * halves.get(0).lanes().lastRow() + foot();
     }
 
-    /** The largest of these ascending factors at which the lanes fit, every text stays as it is, and hardly more are crossed. */
-    public double scale(Box each, List<Double> factors) {
+    /**
+     * The largest factor at which the lanes fit, every text stays as it is, and hardly more are crossed.
+     *
+     * @param points those that one unit has on a slide, where type grows by whole points
+     */
+    public double scale(Box each, double points) {
         boolean crowded = halves.stream().anyMatch(one -> one.picture().diagram.isCrowded());
-        List<Double> fitting = factors.stream()
-                .filter(factor -> !crowded)
-                .filter(factor -> factor > 1 && leastHeight() * factor <= each.height())
+        double perPoint = 1 / (DiagramGrid.SMALL.size() * points);
+        List<Double> fitting = IntStream.rangeClosed(1, LARGEST_POINTS)
+                .mapToObj(size -> size * perPoint)
+                .filter(factor -> !crowded && factor > 1 && leastHeight() * factor <= each.height())
                 .toList();
         List<DiagramSheet> plain = fitting.isEmpty() ? List.of() : sheets(each, 1);
         double best = 1;
@@ -175,9 +178,10 @@ public final class DiagramRow {
         return new DiagramSheet(half, lanes, height, untilNanos);
     }
 
-    /** Draws one of the diagrams up to a moment, enlarged by a factor so that it fills the box. */
-    public Drawing draw(int index, Box box, double scale, long untilNanos) {
-        return Marks.scaled(sheet(halves.get(index), box, scale, untilNanos).drawing(), scale);
+    /** Draws one of the diagrams up to a moment, enlarged by a factor so that it fills its box, which is like the first one's. */
+    public Drawing draw(int index, Box first, double scale, long untilNanos) {
+        Drawing drawing = sheet(halves.get(index), first, scale, untilNanos).drawing();
+        return Marks.placed(drawing, scale, index * (first.width() + GAP), first.y());
     }
 
     /** Draws a single diagram with its footnotes, at least this high. */

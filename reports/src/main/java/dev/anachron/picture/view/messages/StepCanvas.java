@@ -44,7 +44,7 @@ final class StepCanvas {
 
     /** The canvas for texts that appear at this moment. */
     Canvas from(long nanos) {
-        canvas.show(text -> Optional.of(text).filter(any -> shows(nanos)));
+        canvas.show(words -> shows(nanos) ? words : "");
         return canvas;
     }
 
