@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.library.Library;
+import dev.anachron.page.MessageSlides;
 import dev.anachron.picture.view.messages.DiagramPicture;
 import dev.anachron.picture.view.messages.LaneStates.State;
 import dev.anachron.report.Report;
@@ -60,7 +61,10 @@ class DiagramLanesTest {
     @Test
     void theValueThatBeatsAWriteStaysAndHasANote() throws Exception {
         Report report = Shown.of(new Library().find("merged-profile").text()).report();
-        assertThat(bars(diagram(report), "n1")).contains("x=1101 (cause not drawn)");
+        assertThat(bars(diagram(report), "n1")).contains("x=1101*");
+        assertThat(Shown.words(MessageSlides.aimed(report, "", List.of(diagram(report)))
+                        .picture()))
+                .contains("* cause not drawn.");
     }
 
     @ParameterizedTest

@@ -230,15 +230,18 @@ final class MarkLayout {
         marks.add(boxes(cells.role(), true, boxes));
     }
 
-    /** Writes a text as large as the space permits, but not larger than others. */
+    /** Writes a text as large as the space permits, but not larger than others. A long one gets several lines. */
     private void words(Series.Cell cell, Position middle, double width, double height) {
         double size = Math.max(CELL_WORDS_LEAST, Math.min(CELL_WORDS_MOST, height / 3));
-        boolean two = !cell.words().isEmpty();
-        double base = middle.y() + (two ? -0.22 * size : 0.36 * size);
+        TextStyle least = TextStyle.plain(CELL_WORDS_LEAST, false);
+        int most = Math.max(1, (int) ((height - 1.2 * size) / (1.2 * CELL_WORDS_LEAST)));
+        List<String> lines = TextWidth.lines(cell.words(), least, width, most);
+        TextStyle look = lines.size() > 1 ? least : TextStyle.plain(size, false);
+        double line = 1.2 * look.size();
+        double base = middle.y() + 0.36 * size - (line / 2 - 0.02 * size) * lines.size();
         cellText(cell.mark(), new Position(middle.x(), base), TextStyle.plain(size, true), width);
-        if (two) {
-            Position below = new Position(middle.x(), base + 1.2 * size);
-            cellText(cell.words(), below, TextStyle.plain(size, false), width);
+        for (int i = 0; i < lines.size(); i++) {
+            cellText(lines.get(i), new Position(middle.x(), base + line * (i + 1)), look, width);
         }
     }
 

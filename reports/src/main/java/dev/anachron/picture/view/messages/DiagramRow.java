@@ -246,6 +246,9 @@ public final class DiagramRow {
                 + (states.stream().anyMatch(one -> one.shown().contains(LaneValues.OTHERS))
                         ? " " + LaneStates.State.SEVERAL + " other values."
                         : "")
+                + (states.stream().anyMatch(one -> one.note().equals(LaneStates.NO_ARROW))
+                        ? " " + LaneStates.NO_ARROW + " cause not drawn."
+                        : "")
                 + (diagrams.get(0).requests().isEmpty()
                                 && states.stream().anyMatch(one -> !one.detail().isEmpty())
                         ? " A log shows the " + diagrams.get(0).era() + "s of its entries."
