@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.report.messages.SlideContent;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Digits;
@@ -62,6 +64,7 @@ class CatalogueResultsTest {
     private final List<String> shown =
             new ArrayList<>(List.of("scenario\tvariant\theadline\tfirst picture\tits captions"));
     private final Map<String, String> transcripts = new TreeMap<>();
+    private final Map<String, List<String>> slides = new TreeMap<>();
     private final List<String> withoutCause = new ArrayList<>();
     private final List<String> warning = new ArrayList<>();
 
@@ -81,7 +84,9 @@ class CatalogueResultsTest {
                     new Runs.Maker("", ""));
             List<Judged> variants = report.variants();
             transcripts.put(name, transcript(report));
-            shown.addAll(firstScreens(name, report));
+            Report watched = Runs.shown(report);
+            shown.addAll(firstScreens(name, watched));
+            SlideContent.of(watched).forEach(slide -> slides.put(name + " " + slide.file(), slide.notices()));
             if (SelfWarnings.areIn(report)) {
                 warning.add(name);
             }
@@ -108,9 +113,17 @@ class CatalogueResultsTest {
         Transcripts.compare("shown.tsv", String.join("\n", shown) + "\n");
     }
 
+    /** A name that finds nothing, an unknown field and too many arrows each give a notice. */
+    @Test
+    void everyAimedSlideFindsItsRequestsWithoutANotice() {
+        assertThat(slides)
+                .containsKey("dethroned-leader slide-1")
+                .allSatisfy((slide, notices) -> assertThat(notices).as(slide).isEmpty());
+    }
+
     /** A diagram has no captions of its own, so the beginning of its description takes their place. */
     private static List<String> firstScreens(String name, Report report) {
-        PageView page = PageView.of(Runs.shown(report), film -> "");
+        PageView page = PageView.of(report, film -> "");
         List<String> rows = new ArrayList<>(
                 List.of(name + "\t(answer)\t" + page.bareAnswer().replace('\n', ' ')));
         for (VariantView variant : page.variants()) {

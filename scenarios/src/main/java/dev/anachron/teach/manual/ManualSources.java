@@ -29,10 +29,11 @@ public final class ManualSources {
         return List.copyOf(files.keySet());
     }
 
-    /** Whether this is a page to read, and neither generated nor a look-up table nor an example. */
+    /** Whether this is a page to read, and not generated, a look-up table, the gallery or an example. */
     public boolean isWritten(String path) {
         return isMarkdown(path)
                 && !path.endsWith("/textbooks.md")
+                && !path.equals("docs/gallery.md")
                 && text(path).lines().limit(3).noneMatch(line -> line.contains("<!-- generated"));
     }
 

@@ -26,7 +26,7 @@ lessons:
       - ask: A user saves a profile, reloads the page and sees the old one. What do you do?
         answer: >-
           Let the answer to the write name its version, and let the next read demand it. A replica that is
-          behind then passes the read on. Reading from the primary for a minute helps, too, unless replication
+          behind says so, and you ask another. Reading from the primary for a minute helps, too, unless replication
           takes longer than that.
         run: profile-reload
         variant: version-another
