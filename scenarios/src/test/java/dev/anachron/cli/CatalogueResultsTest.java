@@ -1,7 +1,5 @@
 package dev.anachron.cli;
 
-import dev.anachron.report.messages.SlideContent;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Digits;
@@ -21,6 +19,7 @@ import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Texts;
+import dev.anachron.report.messages.SlideContent;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.run.blame.Blaming;
@@ -86,7 +85,8 @@ class CatalogueResultsTest {
             transcripts.put(name, transcript(report));
             Report watched = Runs.shown(report);
             shown.addAll(firstScreens(name, watched));
-            SlideContent.of(watched).forEach(slide -> slides.put(name + " " + slide.file(), slide.notices()));
+            SlideContent.of(watched)
+                    .forEach(slide -> slides.put(name + " " + slide.file(), slide.notices()));
             if (SelfWarnings.areIn(report)) {
                 warning.add(name);
             }

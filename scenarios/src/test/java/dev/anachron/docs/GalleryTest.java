@@ -56,9 +56,8 @@ class GalleryTest {
     @MethodSource("entries")
     void theCommandDrawsThePicture(Entry entry, @TempDir Path out) throws IOException {
         List<String> words = new ArrayList<>(entry.command);
-        words.replaceAll(word -> word.endsWith(".yaml")
-                ? DOCS.resolve("examples").resolve(word).toString()
-                : word);
+        words.replaceAll(word ->
+                word.endsWith(".yaml") ? DOCS.resolve("examples").resolve(word).toString() : word);
         words.addAll(List.of("--out", out.toString()));
         Ran ran = Ran.of(words.toArray(String[]::new));
         assertThat(ran.code()).as(ran.err()).isZero();

@@ -60,13 +60,18 @@ class DiagramLanesTest {
 
     @Test
     void theEndOfASessionFreesNoLock() throws Exception {
-        Shown shown = Shown.of(new Library().find("service-discovery").text(), "slides=[{ arrows: [c1 3s, c1 4.5s] }]");
-        assertThat(Shown.words(shown.page().slides().aimed().get(0).slide().drawing())).contains("zk3").doesNotContain("lock");
+        Shown shown = Shown.of(
+                new Library().find("service-discovery").text(),
+                "slides=[{ arrows: [c1 3s, c1 4.5s] }]");
+        assertThat(Shown.words(shown.page().slides().aimed().get(0).slide().drawing()))
+                .contains("zk3")
+                .doesNotContain("lock");
     }
 
     @Test
     void theValueThatBeatsAWriteStaysAndHasANote() throws Exception {
-        Report report = Shown.of(new Library().find("merged-profile").text(), "slides=[]").report();
+        Report report = Shown.of(new Library().find("merged-profile").text(), "slides=[]")
+                .report();
         assertThat(bars(diagram(report), "n1")).contains("x=1101*");
         assertThat(Shown.words(MessageSlides.aimed(report, "", List.of(diagram(report)))
                         .picture()))
