@@ -26,7 +26,8 @@ public record HeldSpans(NodeId node, String key, boolean hint, NavigableMap<Long
         HoldingRows rows = new HoldingRows(
                 new RecordingWindows(List.of(new Window(time.fromNanos(), time.toNanos(), 0, 0))),
                 words,
-                run.states().values());
+                // A value that was reported before a gap may be long gone; the facts have no gaps.
+                run.states().covers(time) ? run.states().values() : List.of());
         for (Dossier part : dossier.parts()) {
             part.timeline()
                     .replay(

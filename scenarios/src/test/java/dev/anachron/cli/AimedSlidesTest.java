@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
@@ -10,6 +11,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.page.HighlightSelector;
+import dev.anachron.player.HeldSpans;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -192,6 +194,38 @@ class AimedSlidesTest {
         Run whole = SecondLook.watched(judged.run(), judged.variant().setup(), nanos -> true);
         assertThat(StatesAtMoment.of(report.main().run(), List.of(at)))
                 .isEqualTo(StatesAtMoment.of(whole, List.of(at)));
+    }
+
+    @Test
+    void aLaneIsRightOutsideThePlayersWindows() throws Exception {
+        String yaml = """
+                duration: 200s
+                cluster: { protocol: raft, nodes: 3 }
+                clients: [{ name: c, workload: { register: { keys: 1 } }, rate: 400/s }]
+                slides: [{ arrows: c 150s }]
+                """;
+        Scenario scenario = ScenarioLoader.load(new Source("long.yaml", yaml), Overrides.NONE)
+                .scenario();
+        Judged judged = Judgement.check(Runs.simulate(
+                        scenario, (setup, seed) -> Simulation.of(setup, seed).run(), Progress.NONE))
+                .get(0);
+        Run run = Runs.shown(new Report(scenario, 1, "", "", List.of(judged)))
+                .main()
+                .run();
+        Run whole = SecondLook.watched(judged.run(), judged.variant().setup(), nanos -> true);
+        for (int second : List.of(120, 150)) {
+            Interval time =
+                    new Interval(SimTime.seconds(second) - SimTime.MILLI, SimTime.seconds(second));
+            assertThat(run.states().covers(time)).isEqualTo(second == 150);
+            assertThat(values(judged, run, time)).hasSize(3).isEqualTo(values(judged, whole, time));
+        }
+    }
+
+    private static List<String> values(Judged judged, Run run, Interval time) {
+        return HeldSpans.of(judged.dossier(), run, List.of("x"), time).stream()
+                .map(one ->
+                        one.values().headMap(time.toNanos(), true).lastEntry().getValue())
+                .toList();
     }
 
     @Test

@@ -65,7 +65,8 @@ public final class Rewording {
                         run.states().changes().stream().map(Rewording::state).toList(),
                         run.states().leases(),
                         List.of(),
-                        run.states().values()));
+                        run.states().values(),
+                        run.states().gaps()));
     }
 
     /** Other words for a label. */

@@ -143,7 +143,7 @@ class StackedPairsTest {
     }
 
     private static Shown catalogue(String name) throws Exception {
-        return Shown.of(new Library().find(name).text());
+        return Shown.of(new Library().find(name).text(), "slides=[]");
     }
 
     private static Drawing pair(Shown shown) {

@@ -133,7 +133,8 @@ public final class SecondLook {
         Kernel kernel = new Kernel(setup, run.seed(), true, null);
         Watch watch = kernel.watch(wanted);
         if (repeats(kernel, run, untilNanos)) {
-            return run.with(watch.states());
+            return run.with(
+                    watch.states(untilNanos < run.simulatedNanos() ? untilNanos : SimTime.NEVER));
         }
         if (protocol.repeatability() == Protocol.Repeatability.CERTAIN) {
             throw new IllegalStateException("a run that is looked at is another run");

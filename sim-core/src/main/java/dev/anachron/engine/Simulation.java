@@ -1,5 +1,6 @@
 package dev.anachron.engine;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.engine.cluster.Watch;
 import dev.anachron.engine.recording.SentAsIs;
 import dev.anachron.scenario.Setup;
@@ -129,7 +130,7 @@ public final class Simulation {
         if (watch == null || store == null || patience.isOver()) {
             return run;
         }
-        return store.events().size() <= watched ? run.with(watch.states()) : run;
+        return store.events().size() <= watched ? run.with(watch.states(SimTime.NEVER)) : run;
     }
 
     private LongConsumer telling(LongConsumer told, Kernel kernel) {

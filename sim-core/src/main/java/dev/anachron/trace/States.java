@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.spi.NodeState;
@@ -15,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param changes the changes of roles and fields
  * @param leases the leases that began, were extended, or ended early
  * @param timeouts the changes of each node's longest running timer
+ * @param gaps the times in which the nodes were not watched, so that their changes are missing or late
  */
 public record States(
         List<Change> changes,
         List<Leased> leases,
         List<Timeout> timeouts,
-        List<LocalValue> values) {
+        List<LocalValue> values,
+        List<Interval> gaps) {
     /** Without values. */
     public States(List<Change> changes, List<Leased> leases, List<Timeout> timeouts) {
-        this(changes, leases, timeouts, List.of());
+        this(changes, leases, timeouts, List.of(), List.of());
     }
 
     /** Without timeouts. */
@@ -77,6 +80,13 @@ public record States(
 
     public boolean isEmpty() {
         return changes.isEmpty();
+    }
+
+    /** Whether the nodes were watched all through this time. */
+    public boolean covers(Interval time) {
+        return gaps.stream()
+                .noneMatch(gap ->
+                        gap.fromNanos() <= time.toNanos() && time.fromNanos() < gap.toNanos());
     }
 
     /** An object in a node's own copy, from a moment on; null while the node is down. */

@@ -1,5 +1,7 @@
 package dev.anachron.engine.cluster;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.SimTime;
 import dev.anachron.engine.process.SimProcess;
 import dev.anachron.engine.process.Timers;
 import dev.anachron.spi.NodeState;
@@ -28,6 +30,10 @@ public final class Watch {
     private final List<States.Change> changes = new ArrayList<>();
     private final List<States.Leased> leases = new ArrayList<>();
     private final List<States.Timeout> timeouts = new ArrayList<>();
+    private final List<Interval> gaps = new ArrayList<>();
+
+    /** The first change since the last look; never if there was none. */
+    private long unseenNanos = SimTime.NEVER;
 
     private static final class Seen {
         NodeState state = DOWN;
@@ -53,7 +59,13 @@ public final class Watch {
         seen.atNanos = atNanos;
         seen.unseen = true;
         if (wanted.test(atNanos)) {
+            if (unseenNanos != SimTime.NEVER) {
+                gaps.add(new Interval(unseenNanos, atNanos));
+            }
+            unseenNanos = SimTime.NEVER;
             lookAtAll();
+        } else {
+            unseenNanos = Math.min(unseenNanos, atNanos);
         }
     }
 
@@ -167,8 +179,15 @@ public final class Watch {
         }
     }
 
-    public States states() {
+    /** The states of a run that was simulated at least up to this moment. */
+    public States states(long untilNanos) {
+        List<Interval> all = new ArrayList<>(gaps);
+        all.add(new Interval(Math.min(unseenNanos, untilNanos), SimTime.NEVER));
         return new States(
-                List.copyOf(changes), List.copyOf(leases), List.copyOf(timeouts), values.changes());
+                List.copyOf(changes),
+                List.copyOf(leases),
+                List.copyOf(timeouts),
+                values.changes(),
+                List.copyOf(all));
     }
 }
