@@ -35,7 +35,11 @@ public final class DiagramSlide {
     private static final Style.Classes CLASSES = new Style.Classes("diagram");
 
     /** The arrows show whom a client asks, and how long a message took. */
-    private static final List<String> DRAWN_SETTINGS = List.of("sees", "regions", "between");
+    private static final List<String> DRAWN_SETTINGS =
+            List.of("sees", "routing", "regions", "between");
+
+    /** R and W give the quorums that the requests used, which these settings would seem to contradict. */
+    private static final List<String> QUORUMS = List.of("read-quorum", "write-quorum");
 
     private final Report report;
     private final List<DiagramPicture> pictures;
@@ -53,7 +57,8 @@ public final class DiagramSlide {
 
     DiagramSlide(Report report, List<MessageDiagram> diagrams, Wishes wishes) {
         this.report = report;
-        this.pictures = diagrams.stream().map(DiagramPicture::new).toList();
+        this.pictures =
+                diagrams.stream().map(one -> new DiagramPicture(one, diagrams)).toList();
         this.variants = pictures.stream().map(DiagramPicture::judged).toList();
         this.wishes = wishes;
         for (int i = 0; i < 2 && variants.size() == 2; i++) {
@@ -161,6 +166,7 @@ public final class DiagramSlide {
         List<SetupValue> shown = all.values().stream()
                 .filter(one ->
                         !DRAWN_SETTINGS.contains(one.key()) || all.differing().contains(one))
+                .filter(one -> !QUORUMS.contains(one.key()))
                 .filter(one -> one.party().isEmpty() || parties.contains(one.party()))
                 .toList();
         String question = report.scenario().question();

@@ -229,6 +229,30 @@ class AimedSlidesTest {
     }
 
     @Test
+    void aSlideOfTheCatalogueTakesOneLineAndGoesQuietly() {
+        String charts = "slides,side-by-side";
+        Ran shipped = Ran.of("run", "late-repair", "--charts", charts, "--out", out());
+        assertThat(shipped.out())
+                .contains("Failure and cure: ", "slide-1.png")
+                .doesNotContain("Bob 1.2s");
+        Ran changed = Ran.of(
+                "run", "late-repair", "--set", "duration=2s", "--charts", charts, "--out", out());
+        assertThat(changed.out() + changed.err())
+                .contains("Failure and cure: ")
+                .doesNotContain("slide-1");
+        Ran own = Ran.of(
+                "run",
+                "late-repair",
+                "--set",
+                "slides=[{ arrows: Bob 2s }]",
+                "--charts",
+                charts,
+                "--out",
+                out());
+        assertThat(own.err()).contains("'Bob 2s' finds nothing");
+    }
+
+    @Test
     void theKeyChangesNoResult() throws IOException {
         run(file(""));
         String plain = Files.readString(Path.of(out(), "result.json"));

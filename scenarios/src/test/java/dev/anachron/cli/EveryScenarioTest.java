@@ -91,7 +91,9 @@ class EveryScenarioTest {
                         .out()
                         .replaceAll(
                                 "(?m)^(Result|Report|Overview|Slide|Failure and cure|Two variants|Steps): .*\n",
-                                ""))
+                                "")
+                        // An aimed slide has a line with its files, and one for each name.
+                        .replaceAll("(?m)^\\S.*slide-\\d+\\.png.*\n(  .*\n)*", ""))
                 .contains(Transcripts.read("run/" + scenario + ".txt"));
         Path result = here.resolve(scenario);
         if (WholeCatalogue.isInPart(scenario)) {

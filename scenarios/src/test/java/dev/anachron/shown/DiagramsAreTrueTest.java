@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
 import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Violation;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.Simulation;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.history.Operation;
@@ -361,7 +364,7 @@ class DiagramsAreTrueTest {
                             || (event instanceof Noted noted && noted.fact() instanceof Fact.Role))
                     .toList();
             for (StatesAtMoment truth : StatesAtMoment.of(
-                    diagram.judged().run(),
+                    watched(diagram.judged(), moments.last()),
                     moments.stream()
                             .filter(nanos ->
                                     0 <= nanos && nanos < diagram.judged().run().simulatedNanos())
@@ -377,6 +380,14 @@ class DiagramsAreTrueTest {
                     }
                 }
             }
+        }
+
+        /** The page of a long run has the states of only some stretches, so the truth needs another look. */
+        private static Run watched(Judged judged, long untilNanos) {
+            return judged.run().states().covers(new Interval(0, untilNanos))
+                    ? judged.run()
+                    : SecondLook.watched(
+                            judged.run(), judged.variant().setup(), any -> true, untilNanos);
         }
 
         /** Different values have different labels, a bar that loses one has words, and a new one has an arrow or a note. */

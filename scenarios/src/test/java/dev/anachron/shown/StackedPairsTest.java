@@ -1,6 +1,7 @@
 package dev.anachron.shown;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.anachron.Sample;
 import dev.anachron.library.Library;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,26 @@ class StackedPairsTest {
         assertThat(lanes.subList(0, lanes.size() / 2))
                 .isNotEmpty()
                 .isEqualTo(lanes.subList(lanes.size() / 2, lanes.size()));
+    }
+
+    @Test
+    void theNumberOfAnElectionStandsAtTheMomentThatItTells() throws Exception {
+        Drawing pair = pair(catalogue("rejoining-node"));
+        assertThat(x(pair, "2").max().orElseThrow())
+                .isCloseTo(x(pair, "4 s").max().orElseThrow(), within(10.0));
+    }
+
+    private static DoubleStream x(Drawing drawing, String words) {
+        return drawing.texts().stream()
+                .filter(text -> text.words().equals(words))
+                .mapToDouble(text -> text.at().x());
+    }
+
+    @Test
+    void aFaultThatHarmsOneHalfIsShownInBoth() throws Exception {
+        assertThat(pair(catalogue("clock-jump-lease")).texts())
+                .filteredOn(text -> text.words().equals("clock of n1 set back by 1 s"))
+                .hasSize(2);
     }
 
     @Test

@@ -186,7 +186,7 @@ final class StepChecks {
                 .filter(one -> whole.texts().stream()
                         .anyMatch(other -> other.words().equals(one.words())
                                 && other.lettering().equals(one.lettering())))
-                .filter(one -> whole.texts().stream().noneMatch(other -> isAt(other, one)))
+                .filter(one -> whole.texts().stream().noneMatch(other -> isAt(one, other)))
                 .forEach(one -> wrong.add("it moves " + one.words()));
         if (!step.description().endsWith("up to an open request.")
                 || step.title().equals(TITLE)) {

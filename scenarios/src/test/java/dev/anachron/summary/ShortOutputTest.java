@@ -73,7 +73,7 @@ class ShortOutputTest {
 
     @Test
     void theFirstRunExplainsItselfIn82Lines() {
-        int pathsOfTheReport = 4;
+        int pathsOfTheReport = 5;
         String out = run("dethroned-leader").out();
         assertThat(out.lines()).hasSizeBetween(40, 82 - pathsOfTheReport);
         assertThat(out.replaceAll("\\s+", " "))

@@ -230,32 +230,38 @@ final class MarkLayout {
         marks.add(boxes(cells.role(), true, boxes));
     }
 
-    /** Writes a text as large as the space permits, but not larger than others. A long one gets several lines. */
+    /** Writes a text as large as the space permits, but not larger than others. */
     private void words(Series.Cell cell, Position middle, double width, double height) {
         double size = Math.max(CELL_WORDS_LEAST, Math.min(CELL_WORDS_MOST, height / 3));
-        TextStyle least = TextStyle.plain(CELL_WORDS_LEAST, false);
-        int most = Math.max(1, (int) ((height - 1.2 * size) / (1.2 * CELL_WORDS_LEAST)));
-        List<String> lines = TextWidth.lines(cell.words(), least, width, most);
-        TextStyle look = lines.size() > 1 ? least : TextStyle.plain(size, false);
-        double line = 1.2 * look.size();
-        double base = middle.y() + 0.36 * size - (line / 2 - 0.02 * size) * lines.size();
-        cellText(cell.mark(), new Position(middle.x(), base), TextStyle.plain(size, true), width);
-        for (int i = 0; i < lines.size(); i++) {
-            cellText(lines.get(i), new Position(middle.x(), base + line * (i + 1)), look, width);
+        int most = Math.max(1, (int) (height / (2.4 * CELL_WORDS_LEAST)));
+        List<Line> lines =
+                new ArrayList<>(lines(cell.mark(), TextStyle.plain(size, true), width, most));
+        lines.addAll(lines(
+                cell.words(),
+                TextStyle.plain(size, false),
+                width,
+                Math.max(most, 2 * most - lines.size())));
+        double y = middle.y() - lines.stream().mapToDouble(Line::height).sum() / 2;
+        for (Line line : lines) {
+            y += line.height;
+            canvas.text(line.look, Anchor.MIDDLE, middle.x(), y - line.height / 5, line.words);
         }
     }
 
-    /** Writes a text in a smaller size if it is too wide, and shortens it if it would then be illegible. */
-    private void cellText(String words, Position at, TextStyle look, double width) {
-        double size =
-                Math.max(CELL_WORDS_LEAST, look.size() * Math.min(1, width / look.width(words)));
-        TextStyle smaller = TextStyle.plain(size, look.bold());
-        canvas.text(
-                smaller,
-                Anchor.MIDDLE,
-                at.x(),
-                at.y(),
-                TextWidth.cut(words, smaller, width + 0.01));
+    private record Line(String words, TextStyle look, double height) {}
+
+    /** A text that is too wide gets smaller, then more lines, and then loses its middle, since similar ones differ at the end. */
+    private static List<Line> lines(String words, TextStyle look, double width, int most) {
+        double size = look.size() * Math.min(1, width / look.width(words));
+        if (words.isEmpty()) {
+            return List.of();
+        } else if (size >= CELL_WORDS_LEAST) {
+            return List.of(new Line(words, TextStyle.plain(size, look.bold()), 1.2 * look.size()));
+        }
+        TextStyle least = TextStyle.plain(CELL_WORDS_LEAST, look.bold());
+        return TextWidth.linesWithEnd(words, least, width, most).stream()
+                .map(line -> new Line(line, least, 1.2 * CELL_WORDS_LEAST))
+                .toList();
     }
 
     /** A link runs from the bottom of one card to the top of another. */

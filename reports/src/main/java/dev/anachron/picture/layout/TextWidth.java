@@ -2,9 +2,11 @@ package dev.anachron.picture.layout;
 
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.SetUpLine;
+import dev.anachron.report.messages.Shortening;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Breaks and shortens texts. */
 public final class TextWidth {
@@ -29,11 +31,27 @@ public final class TextWidth {
 
     /** The text broken between words. If it needs more lines than allowed, the last one is cut. */
     public static List<String> lines(String words, TextStyle look, double width, int most) {
+        return lines(words, look, width, most, line -> cut(line, look, width));
+    }
+
+    /** The same, but a line that is too long loses its middle and keeps its end. */
+    public static List<String> linesWithEnd(String words, TextStyle look, double width, int most) {
+        return lines(words, look, width, most, line -> {
+            int letters = Math.min(line.length(), (int) width);
+            while (letters > 3 && look.width(Shortening.of(line, letters)) > width) {
+                letters--;
+            }
+            return Shortening.of(line, letters);
+        });
+    }
+
+    private static List<String> lines(
+            String words, TextStyle look, double width, int most, UnaryOperator<String> shortened) {
         List<String> lines = new ArrayList<>();
         String rest = words.strip();
         while (!rest.isEmpty()) {
             int end = lines.size() + 1 == most ? rest.length() : fitting(rest, look, width);
-            lines.add(cut(rest.substring(0, end), look, width));
+            lines.add(shortened.apply(rest.substring(0, end)));
             rest = rest.substring(end).strip();
         }
         return lines;

@@ -54,6 +54,9 @@ public final class LaneNotes {
                 .forEach(one -> {
                     List<Reason> same =
                             byWords.computeIfAbsent(one.why(), first -> new ArrayList<>());
+                    // A wait is marked where it begins, and a rule where it decided last.
+                    same.removeIf(other ->
+                            one.kind() != Reason.Kind.WAITS && other.node().equals(one.node()));
                     if (same.stream().noneMatch(other -> other.node().equals(one.node()))) {
                         same.add(one);
                     }

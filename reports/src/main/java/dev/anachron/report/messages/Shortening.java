@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 public final class Shortening {
     private Shortening() {}
 
-    static String of(String text, int letters) {
+    public static String of(String text, int letters) {
         return cut(List.of(), text, letters);
     }
 

@@ -10,6 +10,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.document.ScenarioName;
+import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.run.Embedded;
@@ -51,6 +52,7 @@ public final class ScenarioArguments {
 
     private List<String> notices = List.of();
     private String title = "";
+    private boolean shipped;
 
     public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
         return load(new Library().find(scenario));
@@ -62,8 +64,14 @@ public final class ScenarioArguments {
             loaded = ScenarioLoader.load(source, overrides());
         }
         notices = loaded.notices();
+        shipped = !source.file() && new Library().names().contains(scenario);
         title = ScenarioName.asWritten(source, loaded.scenario().name());
         return loaded;
+    }
+
+    /** Whether its slides are those of the catalogue, and not the user's. */
+    public boolean hasShippedSlides() {
+        return shipped && sets.stream().noneMatch(set -> set.startsWith(ToldReader.SLIDES));
     }
 
     /** Loads the scenario for a command that stores this scenario in its result. */

@@ -2,9 +2,11 @@ package dev.anachron.cli.run;
 
 import dev.anachron.answer.Answer;
 import dev.anachron.base.CommandWords;
+import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Rivals;
 import dev.anachron.scenario.AimedSlide;
+import dev.anachron.scenario.Told;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +22,16 @@ final class ChartPaths {
 
     static List<String> lines(Report report, Path folder) {
         // An author may compare any two variants, and a shorter outage may have its price.
-        boolean cure = Rivals.ofCost(report).noneMatch(Rivals::haveSameFaults)
-                && report.scenario().told().slides().stream().noneMatch(AimedSlide::hasTwoDiagrams);
+        Told told = report.scenario().told();
+        boolean cure = told.slides().stream()
+                .filter(one -> one.hasTwoDiagrams()
+                        && one.variants().stream().noneMatch(told.changed()::contains))
+                .findFirst()
+                .map(aimed -> Rivals.ofViolation(report)
+                        .anyMatch(two -> aimed.variants()
+                                .equals(List.of(
+                                        name(report, two.failure()), name(report, two.cure())))))
+                .orElseGet(() -> Rivals.ofCost(report).noneMatch(Rivals::haveSameFaults));
         return Stream.of(
                         line("Overview: ", "overview", folder),
                         line("Slide: ", "why", folder),
@@ -31,6 +41,13 @@ final class ChartPaths {
                                 folder))
                 .flatMap(some -> some)
                 .toList();
+    }
+
+    /** In a slide, the scenario as written has an empty name. */
+    private static String name(Report report, Judged judged) {
+        return judged.variant().name().equals(report.variants().get(0).variant().name())
+                ? ""
+                : judged.variant().name();
     }
 
     /** The table of steps is a picture of one variant. */

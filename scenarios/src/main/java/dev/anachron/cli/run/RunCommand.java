@@ -232,7 +232,8 @@ public final class RunCommand extends Subcommand {
             ChartPaths.steps(report, folder).forEach(terminal().out()::println);
         }
         if (!noReport) {
-            SlideLines.print(shown, folder, terminal(), json);
+            SlideLines.print(
+                    shown, folder, terminal(), json, details || !arguments.hasShippedSlides());
         }
         charts.tellMissing(
                 folder,

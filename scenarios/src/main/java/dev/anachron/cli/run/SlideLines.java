@@ -26,22 +26,32 @@ import java.util.stream.Stream;
 final class SlideLines {
     private SlideLines() {}
 
-    /** Notices go to the error stream, so that they also appear beside JSON. */
-    static void print(Report report, Path folder, Terminal terminal, boolean json) {
+    /**
+     * Notices go to the error stream, so that they also appear beside JSON.
+     *
+     * @param forAuthor whether to say what the names found; others only get the files of the slides that hold
+     */
+    static void print(
+            Report report, Path folder, Terminal terminal, boolean json, boolean forAuthor) {
         for (SlideContent slide : SlideContent.of(report)) {
             List<String> files = Stream.of(".png", ".svg", ".mmd")
                     .map(ending -> folder.resolve("charts").resolve(slide.file() + ending))
                     .filter(Files::exists)
                     .map(Path::toString)
                     .toList();
-            if (!json && slide.drawn() && !files.isEmpty()) {
+            if (!json && slide.drawn() && !files.isEmpty() && (forAuthor || slide.holds())) {
                 terminal.out().println(slide.title() + ": " + String.join(", ", files));
-                slide.found().forEach(one -> terminal.out().println("  " + line(slide, one)));
-                remarks(slide, folder).forEach(line -> terminal.out().println("  " + line));
+                if (forAuthor) {
+                    slide.found().forEach(one -> terminal.out().println("  " + line(slide, one)));
+                    remarks(slide, folder).forEach(line -> terminal.out().println("  " + line));
+                }
                 terminal.out().flush();
             }
-            String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
-            slide.notices().forEach(notice -> terminal.err().println(start + notice));
+            if (forAuthor) {
+                String start =
+                        "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
+                slide.notices().forEach(notice -> terminal.err().println(start + notice));
+            }
         }
         crowded(report, folder)
                 .ifPresent(name -> terminal.err()
