@@ -88,7 +88,8 @@ class StateSlidesTest {
     void aValueIsWholeOrVisiblyShortened() throws IOException {
         assertThat(texts(slide(VALUE))).contains("status = \"out for delivery\"");
         assertThat(texts(slide(VALUE.replace("delivery", "delivery ".repeat(12)))))
-                .anyMatch(text -> text.startsWith("status = \"out") && text.endsWith("…"));
+                .anyMatch(text -> text.startsWith("status = \"out"))
+                .anyMatch(text -> text.matches("delivery.*….*\""));
     }
 
     @Test

@@ -182,7 +182,8 @@ public final class Watch {
     /** The states of a run that was simulated at least up to this moment. */
     public States states(long untilNanos) {
         List<Interval> all = new ArrayList<>(gaps);
-        all.add(new Interval(Math.min(unseenNanos, untilNanos), SimTime.NEVER));
+        all.add(new Interval(
+                unseenNanos == SimTime.NEVER ? untilNanos : unseenNanos, SimTime.NEVER));
         return new States(
                 List.copyOf(changes),
                 List.copyOf(leases),
