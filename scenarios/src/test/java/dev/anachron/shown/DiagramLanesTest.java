@@ -59,6 +59,12 @@ class DiagramLanesTest {
     }
 
     @Test
+    void aNodeThatRestartsWithItsValueHasNotLostIt() throws Exception {
+        Report report = Shown.of(new Library().find("merged-likes").text()).report();
+        assertThat(bars(diagram(report), "n3")).contains("down").doesNotContain("no likes");
+    }
+
+    @Test
     void theEndOfASessionFreesNoLock() throws Exception {
         Shown shown = Shown.of(
                 new Library().find("service-discovery").text(),

@@ -102,6 +102,12 @@ class StackedPairsTest {
     }
 
     @Test
+    void aTransactionThatOnlyReadsKeepsItsReadsInTheCure() throws Exception {
+        assertThat(Shown.words(pair(catalogue("read-only-anomaly"))))
+                .containsSubsequence("T3 (report)", "T3 (report)", "read savings → 20", "aborted");
+    }
+
+    @Test
     void aVariantWithAnotherFaultIsNoCure() throws Exception {
         assertThat(Shown.words(pair(catalogue("one-way-link"))))
                 .contains("check-quorum")

@@ -1,8 +1,10 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
@@ -75,6 +77,12 @@ public final class TransactionStories {
         List<TransactionAttempt> attempts =
                 some.stream().flatMap(steps.index::attempts).toList();
         attempts.forEach(one -> one.commit().ifPresent(steps::tell));
+        // A transaction that only reads would seem to have done nothing.
+        some.stream()
+                .filter(one -> one.command() instanceof Command.Transaction all
+                        && all.statements().stream().noneMatch(Statement::writes))
+                .flatMap(steps.index::attempts)
+                .forEach(one -> one.all(Executed.class).limit(2).forEach(steps::tell));
         attempts.stream()
                 .filter(one -> one.abort().isPresent())
                 .findFirst()

@@ -3,6 +3,7 @@ package dev.anachron.picture.view.messages;
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
@@ -14,6 +15,7 @@ import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.Shortening;
+import dev.anachron.trace.ClusterTimeline;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +34,14 @@ final class LaneValues {
     static final Shown OTHERS = new Shown("", State.SEVERAL, State.SEVERAL);
 
     private final Interval time;
+    private final ClusterTimeline timeline;
     private final List<String> keys;
     private final List<HeldSpans> held;
     private final Set<String> told = new TreeSet<>();
 
     LaneValues(MessageDiagram diagram, Interval time) {
         this.time = time;
+        this.timeline = diagram.judged().dossier().timeline();
         this.keys = diagram.requests().stream()
                 .map(Operation::command)
                 .filter(one -> !one.locks() && !(one instanceof Command.Transaction))
@@ -113,7 +117,7 @@ final class LaneValues {
                         || one.values().subMap(time.fromNanos(), nanos).values().stream()
                                 .anyMatch(value -> !value.isEmpty());
                 String gone = hints ? "hint gone" : "no " + one.key();
-                if (had) {
+                if (had && !isStarting(one, nanos)) {
                     shown.add(new Shown("", gone, gone));
                 }
             } else if (hints || told.contains(whole)) {
@@ -129,6 +133,14 @@ final class LaneValues {
             shown.add(OTHERS);
         }
         return shown;
+    }
+
+    /** A node that has just restarted reports its value only after its first handler. */
+    private boolean isStarting(HeldSpans object, long nanos) {
+        Long next = object.values().higherKey(nanos);
+        return next != null
+                && next - nanos < SimTime.MILLI
+                && timeline.stop(object.node(), nanos - 1) != null;
     }
 
     /** A long text such as {@code x=value}, shortened so that it differs from the other values. */
