@@ -13,6 +13,7 @@ import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.PictureKind;
+import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.report.messages.SlideContent;
 
@@ -72,7 +73,12 @@ public final class RenderedFiles {
         if (FirstPicture.isIn(page)) {
             common.put(Rendering.WHY, () -> FirstPicture.slide(page).drawing());
         }
-        page.slides().of("").forEach(one -> common.put(one.name(), one.slide()::drawing));
+        // An aimed pair has two files, and is painted once.
+        Map<Slide, Supplier<Drawing>> slides = new LinkedHashMap<>();
+        page.slides()
+                .of("")
+                .forEach(one -> common.put(
+                        one.name(), slides.computeIfAbsent(one.slide(), own -> own::drawing)));
         common.putAll(drawings(page.pictures(), scenario));
         rendered.add("", common);
         boolean several = page.variants().size() > 1;
@@ -123,10 +129,11 @@ public final class RenderedFiles {
         var chosen = drawings.entrySet().stream()
                 .filter(one -> rendering.has(one.getKey()))
                 .toList();
-        List<ContactSheet.Slide> slides =
-                sheet.add(chosen.stream().map(Map.Entry::getValue).toList());
-        for (int i = 0; i < chosen.size(); i++) {
-            add(folder, chosen.get(i).getKey(), chosen.get(i).getValue(), slides.get(i));
+        List<Supplier<Drawing>> distinct =
+                chosen.stream().map(Map.Entry::getValue).distinct().toList();
+        List<ContactSheet.Slide> slides = sheet.add(distinct);
+        for (var one : chosen) {
+            add(folder, one.getKey(), one.getValue(), slides.get(distinct.indexOf(one.getValue())));
         }
     }
 
