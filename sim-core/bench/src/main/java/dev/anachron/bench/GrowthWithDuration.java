@@ -49,8 +49,9 @@ final class GrowthWithDuration {
     }
 
     private static Cost elsewhere(Path file, int seconds) throws IOException {
-        String[] figures =
-                OwnJava.run(256, GrowthWithDuration.class, file, seconds).strip().split(" ");
+        String[] figures = OwnJava.run(256, GrowthWithDuration.class, file, seconds)
+                .strip()
+                .split(" ");
         return new Cost(Long.parseLong(figures[0]) / 1e9, Long.parseLong(figures[1]));
     }
 
