@@ -11,6 +11,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.page.HighlightSelector;
+import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.player.HeldSpans;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
@@ -213,6 +214,10 @@ class AimedSlidesTest {
                 .main()
                 .run();
         Run whole = SecondLook.watched(judged.run(), judged.variant().setup(), nanos -> true);
+        List<Long> unwatched = List.of(SimTime.seconds(120));
+        assertThat(Decisive.states(judged.with(run), unwatched).get(0).objects())
+                .isNotEmpty()
+                .isEqualTo(StatesAtMoment.of(whole, unwatched).get(0).objects());
         for (int second : List.of(120, 150)) {
             Interval time =
                     new Interval(SimTime.seconds(second) - SimTime.MILLI, SimTime.seconds(second));

@@ -82,6 +82,10 @@ public record States(
         return changes.isEmpty();
     }
 
+    public States withoutValues() {
+        return new States(changes, leases, timeouts, List.of(), gaps);
+    }
+
     /** Whether the nodes were watched all through this time. */
     public boolean covers(Interval time) {
         return gaps.stream()

@@ -3,12 +3,14 @@ package dev.anachron.picture.view.chart;
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.ReplicationClaim;
@@ -88,7 +90,12 @@ public record Decisive(long atNanos, String words) {
         List<Long> times = Stream.concat(
                         momentsNanos.stream(), Stream.of(judged.run().simulatedNanos()))
                 .toList();
-        return StatesAtMoment.of(judged.run(), times).subList(0, times.size() - 1);
+        // A value that was reported before a gap may be long gone; the facts have no gaps.
+        Run run = judged.run();
+        boolean watched =
+                momentsNanos.stream().allMatch(at -> run.states().covers(new Interval(at, at)));
+        return StatesAtMoment.of(watched ? run : run.with(run.states().withoutValues()), times)
+                .subList(0, times.size() - 1);
     }
 
     /** {@code linearizable is violated}, or the number that the story is about; empty without either. */
