@@ -45,7 +45,7 @@ public final class HighlightSelector {
             slide.stateNanos().stream()
                     .filter(at -> !film.contain(at))
                     .forEach(at -> windows.add(window(judged, at, at)));
-            SlideContent.timeOfLanes(judged, slide)
+            SlideContent.timeOfDiagram(judged, slide)
                     .ifPresent(time -> windows.add(
                             window(judged, time.fromNanos() - 1, time.toNanos() + SimTime.MILLI)));
         }

@@ -118,6 +118,20 @@ class DiagramProofTest {
                 .isEqualTo(crowded);
     }
 
+    @Test
+    void theNoticeReturnsWithTheAutomaticPair(@TempDir Path out) {
+        Ran ran = Ran.of(
+                "run",
+                "quorum-overlap",
+                "--seed",
+                "2",
+                "--charts",
+                "side-by-side",
+                "--out",
+                out.toString());
+        assertThat(ran.err()).contains("side-by-side.png is crowded");
+    }
+
     private static List<String> types(MessageDiagram diagram) {
         return diagram.arrows().stream().map(one -> one.message().type()).toList();
     }

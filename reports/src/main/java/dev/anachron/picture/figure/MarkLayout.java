@@ -250,7 +250,7 @@ final class MarkLayout {
 
     private record Line(String words, TextStyle look, double height) {}
 
-    /** A text that is too wide gets smaller, then more lines, and then loses its middle, since similar ones differ at the end. */
+    /** Shrinks a wide text, then wraps it, and then shortens it in its middle, since similar texts differ at the end. */
     private static List<Line> lines(String words, TextStyle look, double width, int most) {
         double size = look.size() * Math.min(1, width / look.width(words));
         if (words.isEmpty()) {

@@ -34,7 +34,7 @@ public final class TextWidth {
         return lines(words, look, width, most, line -> cut(line, look, width));
     }
 
-    /** The same, but a line that is too long loses its middle and keeps its end. */
+    /** The text broken between words. A line that is too long is shortened in its middle. */
     public static List<String> linesWithEnd(String words, TextStyle look, double width, int most) {
         return lines(words, look, width, most, line -> {
             int letters = Math.min(line.length(), (int) width);

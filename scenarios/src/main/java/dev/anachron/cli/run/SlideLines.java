@@ -12,7 +12,6 @@ import dev.anachron.report.messages.CauseNames;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.SlideContent;
-import dev.anachron.scenario.AimedSlide;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,8 @@ final class SlideLines {
      */
     static void print(
             Report report, Path folder, Terminal terminal, boolean json, boolean forAuthor) {
-        for (SlideContent slide : SlideContent.of(report)) {
+        List<SlideContent> slides = SlideContent.of(report);
+        for (SlideContent slide : slides) {
             List<String> files = Stream.of(".png", ".svg", ".mmd")
                     .map(ending -> folder.resolve("charts").resolve(slide.file() + ending))
                     .filter(Files::exists)
@@ -53,19 +53,18 @@ final class SlideLines {
                 slide.notices().forEach(notice -> terminal.err().println(start + notice));
             }
         }
-        crowded(report, folder)
+        crowded(report, slides, folder)
                 .ifPresent(name -> terminal.err()
                         .println("Note: " + name
                                 + ".png is crowded. Choose its requests with 'slides:'."));
     }
 
     /** The first automatic diagram that was written, is crowded, and has no aimed slide in its place. */
-    private static Optional<String> crowded(Report report, Path folder) {
+    private static Optional<String> crowded(Report report, List<SlideContent> aimed, Path folder) {
         Judged main = report.main();
-        List<AimedSlide> aimed = report.scenario().told().slides();
         Path own = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
         if (Files.exists(folder.resolve("charts").resolve(MessageSlides.SIDE_BY_SIDE + ".png"))
-                && aimed.stream().noneMatch(AimedSlide::hasTwoDiagrams)
+                && aimed.stream().noneMatch(SlideContent::isValidPair)
                 && MessageSlides.isPairCrowded(report)) {
             return Optional.of(MessageSlides.SIDE_BY_SIDE);
         }
