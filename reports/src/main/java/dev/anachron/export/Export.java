@@ -8,9 +8,10 @@ import dev.anachron.result.Content;
  *
  * @param name its name on the command line
  * @param summary the programs that read it
+ * @param beginning the first characters of every such file
  * @param writer creates the file
  */
-public record Export(String name, String summary, Writer writer) {
+public record Export(String name, String summary, String beginning, Writer writer) {
     /** Creates the file for a run. */
     @FunctionalInterface
     public interface Writer {

@@ -24,6 +24,8 @@ import java.util.function.Consumer;
  * it calls.
  */
 public final class ReportPage {
+    public static final String BEGINNING = "<!doctype html>";
+
     /** The file with the simulator, which the pages of a site share. */
     public static final String ENGINE = "simulator.js";
 

@@ -7,49 +7,59 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rule for every folder that a command replaces: only Anachron's own files are deleted, and no {@linkplain InputFiles input}. A folder with other files at its
+ * The rule for every folder that a command replaces as a whole: only {@linkplain WrittenFiles Anachron's unchanged files} are deleted. A folder with other files at its
  * top is refused before the work. Those in its lasting subfolders, or that arrive during the work, are kept. The files of file browsers do not count.
  *
  * @param target the folder's real path
- * @param own the paths of Anachron's files in it, with {@code /}
+ * @param possible the paths that Anachron's files can have in it, with {@code /}
  */
-record FolderRule(Path target, List<String> own) {
-    /** Lists the files of a folder if their names are not fixed. */
-    static final String LIST = ".anachron-files";
+record FolderRule(Path target, WrittenFiles written, List<String> possible) {
+    private static final String UNFINISHED = SweepFolder.UNFINISHED + "/";
 
-    /** Finds Anachron's files in a folder that is not empty, or refuses the folder. */
-    interface Replaceable {
-        List<String> in(Path target) throws IOException, CannotWriteException;
-    }
-
-    static FolderRule of(Path target, Replaceable ours) throws IOException, CannotWriteException {
-        FolderRule empty = new FolderRule(target, List.of());
-        if (empty.firstOfUser().isEmpty()) {
-            return empty;
-        }
-        List<String> own = ours.in(target);
-        for (String path : own) {
-            if (!(path.equals(ResultFiles.SCENARIO) && InputFiles.repeats(target))) {
-                InputFiles.checkNotAmong(target.resolve(path));
-            }
-        }
-        return new FolderRule(target, own);
-    }
-
-    /** @param kind what the folder is for, such as {@code a result} */
-    static FolderRule check(Path named, String kind, Replaceable ours) throws CannotWriteException {
+    /**
+     * Refuses a folder in which a file may not be replaced.
+     *
+     * @param kind what the folder is for, such as {@code a result}
+     * @param ours the files that the folder can have, if it is not empty
+     */
+    static FolderRule of(Path named, String kind, WrittenFiles.Names ours)
+            throws IOException, CannotWriteException {
+        Leftovers.removeBeside(ResultFolder.resolved(named));
         Path target = ResultFolder.resolved(named);
         if (Files.exists(target) && !Files.isDirectory(target)) {
             throw new CannotWriteException(named + " is a file; " + kind + " is a folder");
         }
+        WriteProtection.check(named);
+        FolderRule empty = new FolderRule(target, new WrittenFiles(named, kind), List.of());
+        if (empty.firstOfUser().isEmpty()) {
+            return empty;
+        }
+        WrittenFiles written = WrittenFiles.in(named, kind, ours);
+        // An edited file is named before it can make the folder unrecognisable.
+        new FolderRule(target, written, List.of()).checkReplaceable(written.paths());
+        List<String> possible = new ArrayList<>(ours.in(named));
+        possible.addAll(written.paths());
+        possible.stream().filter(path -> path.startsWith(UNFINISHED)).forEach(written::addByName);
+        FolderRule rule = new FolderRule(target, written, possible);
+        rule.checkReplaceable(possible.stream()
+                .filter(path -> !rule.isOwn(path) && !path.endsWith("/"))
+                .toList());
+        return rule;
+    }
+
+    /** As {@link #of}, before the work. */
+    static FolderRule check(Path named, String kind, WrittenFiles.Names ours)
+            throws CannotWriteException {
         try {
-            FolderRule rule = of(target, ours);
+            FolderRule rule = of(named, kind, ours);
             Optional<Path> other = rule.firstOfUser();
             if (other.isPresent()) {
                 throw new CannotWriteException(named + " holds '" + rule.pathOf(other.get())
@@ -61,12 +71,41 @@ record FolderRule(Path target, List<String> own) {
         }
     }
 
+    private void checkReplaceable(Collection<String> paths)
+            throws IOException, CannotWriteException {
+        for (String path : paths) {
+            if (written.exists(path) && !stays(path)) {
+                written.checkReplaceable(path);
+                WriteProtection.check(target.resolve(path).resolveSibling(""));
+            }
+        }
+    }
+
+    /** A scenario that runs unchanged stays in its result, with the user's comments. */
+    private boolean stays(String path) {
+        return path.equals(ResultFiles.SCENARIO) && InputFiles.repeats(target);
+    }
+
+    private boolean isOwn(String path) {
+        return path.equals(WrittenFiles.LIST) || written.paths().contains(path);
+    }
+
     private Optional<Path> firstOfUser() throws IOException {
         return others(target).stream()
-                .filter(one -> (target.equals(one.getParent())
-                                || one.startsWith(target.resolve(SweepFolder.UNFINISHED)))
-                        && !StoredFolders.isSystemFile(one))
+                .filter(one ->
+                        (target.equals(one.getParent()) || pathOf(one).startsWith(UNFINISHED))
+                                && !StoredFolders.isSystemFile(one)
+                                && !holdsOnlyCopies(one))
                 .findFirst();
+    }
+
+    /** The folder of a variant that no longer runs stays for the copy of its scenario. */
+    private static boolean holdsOnlyCopies(Path other) {
+        File[] files = other.toFile().listFiles();
+        return files == null
+                ? EarlierCopies.isCopy(other)
+                : files.length > 0
+                        && Stream.of(files).allMatch(one -> EarlierCopies.isCopy(one.toPath()));
     }
 
     /** The files and whole folders that Anachron did not write. */
@@ -76,9 +115,9 @@ record FolderRule(Path target, List<String> own) {
             Path child = folder.resolve(name);
             String below = pathOf(child) + "/";
             boolean isFolder = Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS);
-            if (isFolder && own.stream().anyMatch(one -> one.startsWith(below))) {
+            if (isFolder && possible.stream().anyMatch(one -> one.startsWith(below))) {
                 others.addAll(others(child));
-            } else if (isFolder || !own.contains(pathOf(child))) {
+            } else if (isFolder || !isOwn(pathOf(child))) {
                 others.add(child);
             }
         }
@@ -89,15 +128,30 @@ record FolderRule(Path target, List<String> own) {
         return target.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
-    /** Copies a repeated scenario and all other files into the folder that will replace this one, and fails if one has the name of a new file. */
-    void keepOthersIn(Path fresh) throws IOException {
-        if (own.contains(ResultFiles.SCENARIO) && InputFiles.repeats(target)) {
-            Files.copy(
-                    target.resolve(ResultFiles.SCENARIO),
-                    fresh.resolve(ResultFiles.SCENARIO),
-                    LinkOption.NOFOLLOW_LINKS,
-                    StandardCopyOption.REPLACE_EXISTING);
+    /** Lists the files of the folder that will replace this one. Then copies a repeated scenario and all files of the user into it. */
+    void complete(Path fresh, List<String> paths) throws IOException {
+        WrittenFiles list = written.forFolder(fresh);
+        for (String path : paths) {
+            list.add(path, fresh.resolve(path));
         }
+        keepOthersIn(fresh);
+        for (String path : written.paths()) {
+            if (stays(path)) {
+                Files.copy(
+                        target.resolve(path),
+                        fresh.resolve(path),
+                        LinkOption.NOFOLLOW_LINKS,
+                        StandardCopyOption.REPLACE_EXISTING);
+                list.copy(path, written);
+            } else if (written.isKnownByName(path) && !path.startsWith(UNFINISHED)) {
+                EarlierCopies.keep(target.resolve(path), fresh.resolve(path), fresh.resolve(path));
+            }
+        }
+        list.store();
+    }
+
+    /** Copies the user's files into the folder that will replace this one, and fails if one has the name of a new file. */
+    void keepOthersIn(Path fresh) throws IOException {
         for (Path other : others(target)) {
             Path place = fresh.resolve(pathOf(other));
             Path parent = Objects.requireNonNull(place.getParent());
@@ -108,11 +162,32 @@ record FolderRule(Path target, List<String> own) {
             Files.createDirectories(parent);
             try (Stream<Path> all = Files.walk(other)) {
                 for (Path one : all.toList()) {
-                    Files.copy(
-                            one,
-                            fresh.resolve(pathOf(one)),
-                            LinkOption.NOFOLLOW_LINKS,
-                            StandardCopyOption.COPY_ATTRIBUTES);
+                    Path copy = fresh.resolve(pathOf(one));
+                    if (!(Files.isDirectory(one, LinkOption.NOFOLLOW_LINKS)
+                            && Files.isDirectory(copy))) {
+                        Files.copy(
+                                one,
+                                copy,
+                                LinkOption.NOFOLLOW_LINKS,
+                                StandardCopyOption.COPY_ATTRIBUTES);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Deletes Anachron's files, and the folders that are empty then. */
+    void delete() throws IOException {
+        try (Stream<Path> all = Files.walk(target)) {
+            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                if (written.isKnownByName(pathOf(file))) {
+                    EarlierCopies.keep(file, Leftovers.fresh(file), file);
+                }
+                boolean isFolder = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
+                if (isFolder
+                        ? FreshFolder.names(file).isEmpty()
+                        : isOwn(pathOf(file)) || StoredFolders.isSystemFile(file)) {
+                    Files.delete(file);
                 }
             }
         }

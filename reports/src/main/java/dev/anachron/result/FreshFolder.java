@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ final class FreshFolder implements AutoCloseable {
      */
     private final ReadWriteLock writing = new ReentrantReadWriteLock();
 
+    private final Queue<String> paths = new ConcurrentLinkedQueue<>();
+
     private volatile boolean ended;
 
     /**
@@ -38,23 +42,10 @@ final class FreshFolder implements AutoCloseable {
      * @param target an absolute path, which may not exist yet
      */
     FreshFolder(Path target) {
-        String hidden =
-                "." + target.getFileName() + "." + ProcessHandle.current().pid();
         this.target = target;
-        this.fresh = target.resolveSibling(hidden + ".new");
-        this.retired = target.resolveSibling(hidden + ".old");
+        this.fresh = Leftovers.fresh(target);
+        this.retired = Leftovers.retired(target);
         this.cleaner = ShutdownHook.add(this::end);
-    }
-
-    /** Replaces the target by a folder with these files. */
-    static void writeAll(FolderRule rule, Map<String, Content> files) throws IOException {
-        try (FreshFolder fresh = new FreshFolder(rule.target())) {
-            fresh.begin();
-            for (var file : files.entrySet()) {
-                fresh.add(file.getKey(), file.getValue());
-            }
-            fresh.swap(rule);
-        }
     }
 
     /** The names of the files in a folder, in alphabetical order; none if there is no such folder. */
@@ -74,7 +65,7 @@ final class FreshFolder implements AutoCloseable {
         ended = true;
         writing.writeLock().lock();
         try {
-            clean();
+            Leftovers.removeOwn(target);
         } finally {
             writing.writeLock().unlock();
         }
@@ -105,9 +96,16 @@ final class FreshFolder implements AutoCloseable {
     /** Creates the empty folder. */
     void begin() throws IOException {
         unlessEnded(() -> {
-            clean(); // a killed process with the same number may have left files
+            Leftovers.removeBeside(target);
+            Leftovers.removeOwn(target); // a killed process may have had the same number
             Files.createDirectories(fresh);
         });
+    }
+
+    void addAll(Map<String, Content> files) throws IOException {
+        for (var file : files.entrySet()) {
+            add(file.getKey(), file.getValue());
+        }
     }
 
     void add(String path, Content content) throws IOException {
@@ -134,6 +132,7 @@ final class FreshFolder implements AutoCloseable {
         try (OutputStream out = new Stoppable(Files.newOutputStream(file))) {
             content.writeTo(out);
         }
+        paths.add(path);
     }
 
     /** A file whose writer stops soon after the end, even if the file is long. */
@@ -155,6 +154,14 @@ final class FreshFolder implements AutoCloseable {
 
     /** Replaces the old folder, and deletes Anachron's files of it. */
     void swap(FolderRule rule) throws IOException {
+        unlessEnded(() -> {
+            rule.complete(fresh, List.copyOf(paths));
+            replace();
+        });
+    }
+
+    /** As {@link #swap}, for a folder that gets no list of its files. */
+    void swapUnlisted(FolderRule rule) throws IOException {
         unlessEnded(() -> {
             rule.keepOthersIn(fresh);
             replace();
@@ -179,22 +186,6 @@ final class FreshFolder implements AutoCloseable {
     public void close() {
         end();
         cleaner.remove();
-    }
-
-    /**
-     * Deletes what remains beside the target. If an old folder was moved away and not replaced, it
-     * is moved back.
-     */
-    private void clean() {
-        try {
-            if (Files.exists(retired) && !Files.exists(target)) {
-                Files.move(retired, target);
-            }
-            delete(fresh);
-            delete(retired);
-        } catch (IOException | UncheckedIOException e) {
-            // Nothing is lost, since the next write tries again.
-        }
     }
 
     /** Deletes a folder with its content. */

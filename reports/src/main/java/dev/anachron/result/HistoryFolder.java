@@ -6,18 +6,13 @@ import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.report.HistoryReport;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The folder with the report on a recorded history. It lists its files, so that only these are ever replaced. */
+/** The folder with the report on a recorded history. */
 public final class HistoryFolder {
-    private static final String LIST = FolderRule.LIST;
-
     private HistoryFolder() {}
 
     /** The page and its charts, by their paths. */
@@ -31,35 +26,30 @@ public final class HistoryFolder {
 
     /** Checks before the work whether its report can be written here. */
     public static void check(Path folder, String name) throws CannotWriteException {
-        ResultFolder.check(folder, target -> listed(target, folder, name));
+        ResultFolder.check(folder, kind(name), any -> listed(folder, name));
     }
 
     /** Writes all files or none. They may only replace an earlier report of the same name. */
     public static void write(Path folder, String name, SortedMap<String, Content> files)
             throws CannotWriteException {
-        SortedMap<String, Content> all = new TreeMap<>(files);
-        all.put(
-                LIST,
-                Content.of(heading(name) + LIST + "\n" + String.join("\n", files.keySet()) + "\n"));
-        ResultFolder.write(folder, target -> listed(target, folder, name), all);
+        ResultFolder.write(folder, kind(name), any -> listed(folder, name), files);
     }
 
-    private static String heading(String name) {
-        return "Anachron's report on " + name + "\n";
+    private static String kind(String name) {
+        return "a report on '" + name + "'";
     }
 
-    private static List<String> listed(Path target, Path named, String name)
+    /** A list without checksums has the history's name in its first line. */
+    private static List<String> listed(Path folder, String name)
             throws IOException, CannotWriteException {
-        Path list = target.resolve(LIST);
-        if (!Files.isRegularFile(list)) {
-            throw new CannotWriteException(named
-                    + " is not empty and no earlier report of this command; choose another --out");
+        if (WrittenFiles.hasChecksums(folder)) {
+            return List.of();
         }
-        String text = new String(Files.readAllBytes(list), StandardCharsets.UTF_8);
-        if (!text.startsWith(heading(name))) {
-            throw new CannotWriteException(named + " holds the report on another history than '"
-                    + name + "'; choose another --out");
+        List<String> lines = WrittenFiles.namesOnly(folder);
+        if (lines.isEmpty() || !lines.get(0).equals("Anachron's report on " + name)) {
+            throw new CannotWriteException(
+                    folder + " is not empty and not " + kind(name) + "; choose another --out");
         }
-        return text.substring(heading(name).length()).lines().toList();
+        return lines.subList(1, lines.size());
     }
 }

@@ -10,6 +10,9 @@ import javax.xml.stream.XMLStreamWriter;
 
 /** Writes test results in the XML of JUnit, which build servers read. */
 public final class JUnitXml {
+    public static final String BEGINNING =
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites";
+
     private JUnitXml() {}
 
     /** The result of a test, with the name of its element; a passed test has none. */

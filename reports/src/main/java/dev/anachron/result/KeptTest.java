@@ -31,7 +31,10 @@ public record KeptTest(StoredResult expected) {
             throw new DamagedResultException(folder + ": there is no such folder");
         }
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.endsWith(EXPECTED))
+            List<Path> parts = files.filter(KeptTest::isPart).toList();
+            parts.forEach(InputFiles::add);
+            return parts.stream()
+                    .filter(file -> file.endsWith(EXPECTED))
                     .map(file -> file.resolveSibling(""))
                     .sorted()
                     .toList();
@@ -40,11 +43,15 @@ public record KeptTest(StoredResult expected) {
         }
     }
 
+    private static boolean isPart(Path file) {
+        return file.endsWith(EXPECTED)
+                || file.endsWith(ResultFiles.SCENARIO)
+                || file.toString().endsWith(EVENTS);
+    }
+
     /** Reads the test in a folder. */
     public static KeptTest read(Path folder) throws DamagedResultException {
-        StoredResult expected = StoredResult.read(folder.resolve(EXPECTED));
-        paths(expected).forEach(path -> InputFiles.add(folder.resolve(path)));
-        return new KeptTest(expected);
+        return new KeptTest(StoredResult.read(folder.resolve(EXPECTED)));
     }
 
     /** The events of a variant. */
@@ -53,13 +60,13 @@ public record KeptTest(StoredResult expected) {
     }
 
     /**
-     * Stores a result as a test. It may replace an older test of the same scenario, and nothing
-     * else.
+     * Stores a result as a test. Tests are committed, where checksums would only distract, so the rule for single files applies.
      *
+     * @param force whether it may replace a different test of the same scenario
      * @throws DamagedResultException if a part of the result is missing
      * @throws CannotWriteException if the folder has other files, or on an I/O error
      */
-    public static void keep(StoredResult result, Path folder)
+    public static void keep(StoredResult result, Path folder, boolean force)
             throws DamagedResultException, CannotWriteException {
         SortedMap<String, Content> files = new TreeMap<>();
         files.put(ResultFiles.SCENARIO, Content.of(result.scenarioText()));
@@ -71,7 +78,7 @@ public record KeptTest(StoredResult expected) {
             }
             files.put(variant.name() + EVENTS, packed(trace));
         }
-        write(folder, result.scenario(), files);
+        write(folder, result.scenario(), files, force);
     }
 
     /**
@@ -106,11 +113,23 @@ public record KeptTest(StoredResult expected) {
         };
     }
 
-    private static void write(Path named, String scenario, SortedMap<String, Content> files)
+    private static void write(
+            Path named, String scenario, SortedMap<String, Content> files, boolean force)
             throws CannotWriteException {
-        try {
-            FreshFolder.writeAll(
-                    FolderRule.check(named, "a test", target -> paths(named, scenario)), files);
+        FolderRule rule = FolderRule.check(named, "a test", any -> paths(named, scenario));
+        try (FreshFolder fresh = new FreshFolder(rule.target())) {
+            fresh.begin();
+            fresh.addAll(files);
+            for (String path : force ? List.<String>of() : rule.possible()) {
+                if (rule.written().exists(path)
+                        && (!files.containsKey(path)
+                                || Files.mismatch(named.resolve(path), fresh.file(path)) >= 0)) {
+                    throw new CannotWriteException(named + " holds another test: "
+                            + named.resolve(path)
+                            + " differs; choose another --out, or replace it with --force");
+                }
+            }
+            fresh.swapUnlisted(rule);
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
         }

@@ -17,6 +17,8 @@ import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.report.messages.SlideContent;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +55,17 @@ public final class RenderedFiles {
         files.put(
                 ResultFiles.PAGE,
                 Content.later(() -> Content.of(html(page, request, rendering.lesson()))));
+        return files;
+    }
+
+    /** The files to add to a stored result. A sheet of a few chosen pictures must not replace the sheet of all. */
+    public static SortedMap<String, Content> addedTo(
+            Path result, PageView page, String request, Rendering rendering) {
+        SortedMap<String, Content> files = of(page, request, rendering);
+        String sheet = path("", SHEET, "png");
+        if (!rendering.charts().equals(Rendering.names()) && Files.exists(result.resolve(sheet))) {
+            files.remove(sheet);
+        }
         return files;
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.result.FolderRule.Replaceable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** A result folder whose first files are written while the others are still being made. Unless it is finished, nothing of it stays. */
 public final class ResultDraft implements AutoCloseable {
     private final Path folder;
-    private final Replaceable ours;
+    private final String kind;
+    private final WrittenFiles.Names ours;
     private final FreshFolder fresh;
     private final List<Started> started = new ArrayList<>();
 
@@ -24,8 +24,9 @@ public final class ResultDraft implements AutoCloseable {
 
     private record Started(FileQueue queue, ForkJoinTask<?> task) {}
 
-    ResultDraft(Path folder, Replaceable ours) throws CannotWriteException {
+    ResultDraft(Path folder, String kind, WrittenFiles.Names ours) throws CannotWriteException {
         this.folder = folder;
+        this.kind = kind;
         this.ours = ours;
         this.fresh = new FreshFolder(ResultFolder.resolved(folder));
         try {
@@ -47,7 +48,7 @@ public final class ResultDraft implements AutoCloseable {
 
     /** Makes and writes the last files, waits for the others, and replaces the folder. */
     public void finish(Supplier<SortedMap<String, Content>> last) throws CannotWriteException {
-        FolderRule.check(folder, ResultFolder.KIND, ours);
+        FolderRule.check(folder, kind, ours);
         if (failure != null) {
             throw new CannotWriteException(folder, failure);
         }
@@ -56,7 +57,7 @@ public final class ResultDraft implements AutoCloseable {
             started.forEach(one -> one.queue.drain());
             started.forEach(one -> one.task.join());
             // Another run may have written the folder in the meantime.
-            fresh.swap(FolderRule.of(ResultFolder.resolved(folder), ours));
+            fresh.swap(FolderRule.of(folder, kind, ours));
         } catch (IOException e) {
             throw new CannotWriteException(folder, e);
         } catch (UncheckedIOException e) {

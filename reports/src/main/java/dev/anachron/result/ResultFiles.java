@@ -26,6 +26,9 @@ public final class ResultFiles {
     static final String CHARTS = "charts";
     public static final String PAGE = "report.html";
 
+    /** The beginning of a stored scenario. */
+    static final String WRITTEN_BY = "# Written by Anachron ";
+
     /** The data of the page. */
     static final String PAGE_DATA = "report.json";
 
@@ -49,8 +52,8 @@ public final class ResultFiles {
     public static SortedMap<String, Content> ofVerdicts(Report report, ScenarioTexts texts) {
         ResultFiles result = new ResultFiles();
         boolean several = report.variants().size() > 1;
-        String version = "# Written by Anachron " + report.version()
-                + ". Another version may give other events.\n";
+        String version =
+                WRITTEN_BY + report.version() + ". Another version may give other events.\n";
         result.add(SCENARIO, version + (several ? texts.whole() : only(report, texts)));
         result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
         if (several) {

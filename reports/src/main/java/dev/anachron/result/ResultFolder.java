@@ -1,7 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.result.FolderRule.Replaceable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -10,10 +8,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * Writes the files of a result to the disk: all of them or none. They are written into a folder
@@ -21,7 +19,7 @@ import java.util.SortedMap;
  * scenario; folders with other files stay as they are.
  */
 public final class ResultFolder {
-    static final String KIND = "a result";
+    private static final String KIND = "a result";
 
     private ResultFolder() {}
 
@@ -32,67 +30,36 @@ public final class ResultFolder {
      */
     public static void write(Path folder, String scenario, SortedMap<String, Content> files)
             throws CannotWriteException {
-        write(folder, target -> ofResult(target, folder, scenario), files);
+        write(folder, KIND, any -> ofResult(folder, scenario), files);
     }
 
-    static void write(Path folder, Replaceable ours, SortedMap<String, Content> files)
+    static void write(
+            Path folder, String kind, WrittenFiles.Names ours, SortedMap<String, Content> files)
             throws CannotWriteException {
-        try (ResultDraft draft = new ResultDraft(folder, ours)) {
+        try (ResultDraft draft = new ResultDraft(folder, kind, ours)) {
             draft.finish(() -> files);
         }
     }
 
     /** Begins to replace the folder, if it is empty or a result of this scenario. */
     public static ResultDraft draft(Path folder, String scenario) throws CannotWriteException {
-        return new ResultDraft(folder, target -> ofResult(target, folder, scenario));
+        return new ResultDraft(folder, KIND, any -> ofResult(folder, scenario));
     }
 
-    /**
-     * Replaces the page and pictures of a result. Each file is replaced as a whole, and none if one
-     * cannot be written. Pictures that are no longer selected are deleted; all other files stay.
-     */
+    /** Writes the page and pictures of a result again: all of them or none. All other files stay. */
     public static void renew(StoredResult stored, SortedMap<String, Content> files)
             throws CannotWriteException {
-        Path target = resolved(stored.folder());
-        try (FreshFolder fresh = new FreshFolder(target)) {
+        ListedFolder listed = new ListedFolder(stored.folder(), KIND, ResultFiles.paths(stored));
+        listed.check(files.keySet());
+        try (FreshFolder fresh = new FreshFolder(resolved(stored.folder()))) {
             fresh.begin();
             new FileQueue(files, fresh).write();
-            for (String path : files.keySet()) {
-                makeRoom(target.resolve(path));
-            }
-            for (String path : files.keySet()) {
-                Files.move(
-                        fresh.file(path),
-                        target.resolve(path),
-                        StandardCopyOption.REPLACE_EXISTING);
-            }
-            for (String path : RenderedFiles.picturePaths(stored)) {
-                if (!files.containsKey(path)) {
-                    remove(target.resolve(path));
-                }
-            }
+            listed.take(
+                    files.keySet().stream().collect(Collectors.toMap(path -> path, fresh::file)));
         } catch (IOException e) {
             throw new CannotWriteException(stored.folder(), e);
         } catch (UncheckedIOException e) {
             throw new CannotWriteException(stored.folder(), Objects.requireNonNull(e.getCause()));
-        }
-    }
-
-    private static void makeRoom(Path place) throws IOException {
-        Files.createDirectories(Objects.requireNonNull(place.getParent()));
-        if (Files.isDirectory(place)) {
-            throw new FileSystemException(place.toString(), null, "is a folder");
-        }
-    }
-
-    /** Deletes a picture, and its folder if that is empty then. */
-    private static void remove(Path picture) throws IOException {
-        if (Files.isDirectory(picture) || !Files.deleteIfExists(picture)) {
-            return;
-        }
-        Path folder = Objects.requireNonNull(picture.getParent());
-        if (FreshFolder.names(folder).isEmpty()) {
-            Files.delete(folder);
         }
     }
 
@@ -102,21 +69,21 @@ public final class ResultFolder {
      * @throws CannotWriteException if it cannot
      */
     public static void check(Path folder, String scenario) throws CannotWriteException {
-        check(folder, target -> ofResult(target, folder, scenario));
+        check(folder, KIND, any -> ofResult(folder, scenario));
     }
 
-    /** Deletes a folder, if it holds a result of this scenario and nothing else. */
+    /** Deletes a result of this scenario. The user's files in its subfolders stay. */
     public static void delete(Path folder, String scenario) throws CannotWriteException {
-        check(folder, scenario);
         try {
-            FreshFolder.delete(folder);
+            FolderRule.check(folder, KIND, any -> ofResult(folder, scenario)).delete();
         } catch (IOException e) {
             throw new CannotWriteException("cannot delete " + folder + ": " + reason(e));
         }
     }
 
-    static void check(Path folder, Replaceable ours) throws CannotWriteException {
-        FolderRule.check(folder, KIND, ours);
+    static void check(Path folder, String kind, WrittenFiles.Names ours)
+            throws CannotWriteException {
+        FolderRule.check(folder, kind, ours);
         mayWrite(folder);
     }
 
@@ -143,9 +110,8 @@ public final class ResultFolder {
         }
     }
 
-    private static List<String> ofResult(Path target, Path named, String scenario)
-            throws CannotWriteException {
-        StoredResult there = storedIn(target, named);
+    private static List<String> ofResult(Path named, String scenario) throws CannotWriteException {
+        StoredResult there = storedIn(named);
         if (!there.scenario().equals(scenario)) {
             throw new CannotWriteException(named + " holds a result of '" + there.scenario()
                     + "', not of '" + scenario + "'; choose another --out");
@@ -162,9 +128,9 @@ public final class ResultFolder {
         }
     }
 
-    private static StoredResult storedIn(Path target, Path named) throws CannotWriteException {
+    private static StoredResult storedIn(Path named) throws CannotWriteException {
         try {
-            return StoredResult.read(target);
+            return StoredResult.read(resolved(named));
         } catch (DamagedResultException e) {
             throw new CannotWriteException(
                     named + " is not empty and not a result of Anachron; choose another --out");

@@ -20,6 +20,7 @@ public final class SiteFolder implements AutoCloseable {
     /** Marks a folder as a site, and lists its files. */
     static final String MARK = "site.json";
 
+    private static final String KIND = "a site";
     private static final String FILES = "files";
 
     private final Path named;
@@ -37,8 +38,7 @@ public final class SiteFolder implements AutoCloseable {
      * @throws CannotWriteException if the folder has other files, or on an I/O error
      */
     public static SiteFolder begin(Path named) throws CannotWriteException {
-        Path target =
-                FolderRule.check(named, "a site", there -> ofSite(named, there)).target();
+        Path target = FolderRule.check(named, KIND, SiteFolder::ofSite).target();
         try {
             FreshFolder fresh = new FreshFolder(target);
             fresh.begin();
@@ -48,9 +48,8 @@ public final class SiteFolder implements AutoCloseable {
         }
     }
 
-    private static List<String> ofSite(Path named, Path target)
-            throws IOException, CannotWriteException {
-        List<String> ours = marked(target);
+    private static List<String> ofSite(Path named) throws IOException, CannotWriteException {
+        List<String> ours = marked(named);
         if (ours.isEmpty()) {
             throw new CannotWriteException(
                     named + " is not empty and no site of Anachron; choose another --out");
@@ -92,7 +91,7 @@ public final class SiteFolder implements AutoCloseable {
         files.forEach(names::add);
         add(MARK, Content.of(mark.pretty()));
         try {
-            fresh.swap(FolderRule.of(ResultFolder.resolved(named), SiteFolder::marked));
+            fresh.swap(FolderRule.of(named, KIND, SiteFolder::marked));
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
         }

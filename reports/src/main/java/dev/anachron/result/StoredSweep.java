@@ -47,7 +47,8 @@ public record StoredSweep(Path folder, Design design, long seeds) {
         try {
             return SweepJson.design(JsonTree.of(Files.readString(file)));
         } catch (RuntimeException e) {
-            throw new CannotWriteException(file + " is damaged; remove it and begin again");
+            throw new CannotWriteException(file + " is damaged; remove the folder "
+                    + file.getParent() + ", and begin again");
         }
     }
 

@@ -5,7 +5,6 @@ import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.channels.FileChannel;
@@ -24,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -47,6 +44,8 @@ public final class SweepFolder implements AutoCloseable {
     public static final String TABLE = "sweep.csv";
     public static final String CHARTS = "charts";
     public static final String UNFINISHED = "unfinished";
+    static final String PREVIEW = "an unfinished sweep";
+    private static final String KIND = "a sweep";
     private static final String DESIGN = "design.json";
     private static final String EARLY = "early.jsonl";
     private static final String RUNNING = "running";
@@ -59,7 +58,7 @@ public final class SweepFolder implements AutoCloseable {
     private final Map<List<Object>, RunLine> early = new HashMap<>();
     private long seeds;
     private boolean wasFinished;
-    private @Nullable String discardedVersion;
+    private @Nullable String discarded;
     /** Locked while this sweep runs. */
     private @Nullable FileChannel running;
 
@@ -123,14 +122,14 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     private void mayBegin(boolean resume) throws IOException, CannotWriteException {
-        FolderRule.check(named, "a sweep", this::ownFiles);
+        FolderRule.check(named, KIND, this::ownFiles);
         if (Files.exists(unfinished()) && !resume) {
             throw new CannotWriteException(named
                     + " holds an unfinished sweep; go on with it by --resume, or remove "
                     + named.resolve(UNFINISHED));
         }
         if (Files.exists(unfinished().resolve(DESIGN))) {
-            Design begun = StoredSweep.design(unfinished().resolve(DESIGN));
+            Design begun = StoredSweep.design(named.resolve(UNFINISHED).resolve(DESIGN));
             Optional<String> changed = begun.inputs().difference(design.inputs());
             if (isOfThisVersion(begun)
                     && changed.isPresent()
@@ -145,9 +144,11 @@ public final class SweepFolder implements AutoCloseable {
                         + begun.version() + "; choose another --out");
             }
             if (!isOfThisVersion(begun)) {
-                discardRuns();
-                discardedVersion = begun.version();
+                discardRuns("Anachron " + begun.version() + " began this sweep, this is "
+                        + design.version());
             }
+        } else if (FreshFolder.names(unfinished()).stream().anyMatch(SweepFolder::hasRuns)) {
+            discardRuns(named.resolve(UNFINISHED) + " no longer says which sweep it holds");
         } else if (resume && !Files.exists(unfinished()) && Files.exists(target.resolve(SUMMARY))) {
             Design done = StoredSweep.read(named).design();
             wasFinished = isOfThisVersion(done)
@@ -173,8 +174,11 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     static boolean isWorkFile(String name) {
-        return List.of(DESIGN, EARLY, RUNNING, CUT).contains(name)
-                || name.matches("cell-\\d+\\.jsonl");
+        return List.of(DESIGN, RUNNING, CUT).contains(name) || hasRuns(name);
+    }
+
+    private static boolean hasRuns(String name) {
+        return name.equals(EARLY) || name.matches("cell-\\d+\\.jsonl");
     }
 
     /** Takes over the runs of the finished sweep, so that none is made again. */
@@ -194,23 +198,36 @@ public final class SweepFolder implements AutoCloseable {
         }
     }
 
-    /** Another version may simulate or judge differently, so its runs must not be counted. */
-    private void discardRuns() throws IOException {
-        Files.deleteIfExists(unfinished().resolve(EARLY));
-        for (int cell = 0; cell < design.cells().size(); cell++) {
-            Files.deleteIfExists(file(cell));
+    /** Runs of another version or an unknown design may differ, so they must not be counted. */
+    private void discardRuns(String why) throws IOException, CannotWriteException {
+        discarded = why;
+        List<String> paths = new ArrayList<>(SweepPaths.preview(unfinished()).paths());
+        paths.add(WrittenFiles.LIST);
+        FreshFolder.names(unfinished()).stream().filter(SweepFolder::hasRuns).forEach(paths::add);
+        for (String path : paths) {
+            Files.deleteIfExists(unfinished().resolve(path));
         }
     }
 
-    /** The version that began this sweep, if it was another one; its runs are made again. */
-    public Optional<String> discardedVersion() {
-        return Optional.ofNullable(discardedVersion);
+    /** Why the runs of the unfinished sweep are made again, if they are. */
+    public Optional<String> discarded() {
+        return Optional.ofNullable(discarded);
+    }
+
+    /** The folder as the user named it. */
+    public Path named() {
+        return named;
     }
 
     private void open() throws IOException, CannotWriteException {
         Files.createDirectories(unfinished());
         lock();
-        Files.writeString(unfinished().resolve(DESIGN), SweepJson.design(design).pretty());
+        // A failed write must not destroy the design of the runs that are there.
+        Files.move(
+                Files.writeString(
+                        unfinished().resolve(CUT), SweepJson.design(design).pretty()),
+                unfinished().resolve(DESIGN),
+                StandardCopyOption.ATOMIC_MOVE);
         if (wasFinished) {
             reopen();
         }
@@ -342,15 +359,10 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     /** Writes the files of the seeds so far among the unfinished runs, and returns their folder. */
-    public Path preview(SortedMap<String, Content> files) throws IOException {
-        Files.createDirectories(unfinished().resolve(CHARTS));
-        SortedSet<String> listed = new TreeSet<>(SweepPaths.forReaders(unfinished()));
-        listed.addAll(files.keySet());
-        Files.write(unfinished().resolve(FolderRule.LIST), listed);
+    public Path preview(SortedMap<String, Content> files) throws CannotWriteException {
+        ListedFolder preview = new ListedFolder(unfinished(), PREVIEW, List.of());
         for (var file : files.entrySet()) {
-            try (OutputStream out = Files.newOutputStream(unfinished().resolve(file.getKey()))) {
-                file.getValue().writeTo(out);
-            }
+            preview.write(file.getKey(), file.getValue());
         }
         return named.resolve(UNFINISHED);
     }
@@ -362,15 +374,16 @@ public final class SweepFolder implements AutoCloseable {
      */
     public void finish(SortedMap<String, Content> files) throws CannotWriteException {
         SortedMap<String, Content> all = new TreeMap<>(files);
-        all.put(FolderRule.LIST, Content.of(String.join("\n", files.keySet()) + "\n"));
         all.put(LINES, out -> {
             for (int cell = 0; cell < design.cells().size(); cell++) {
                 Files.copy(file(cell), out);
             }
         });
-        try {
+        try (FreshFolder fresh = new FreshFolder(target)) {
             closeWriters();
-            FreshFolder.writeAll(FolderRule.of(target, this::ownFiles), all);
+            fresh.begin();
+            fresh.addAll(all);
+            fresh.swap(FolderRule.of(named, KIND, this::ownFiles));
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
         }

@@ -26,7 +26,7 @@ final class SweepPaths {
 
     private SweepPaths() {}
 
-    static List<String> in(Path folder) throws IOException {
+    static List<String> in(Path folder) throws IOException, CannotWriteException {
         List<String> paths = new ArrayList<>();
         Path summary = folder.resolve(SUMMARY);
         if (Files.exists(summary)) {
@@ -37,18 +37,29 @@ final class SweepPaths {
             }
         }
         Path unfinished = folder.resolve(UNFINISHED);
-        Stream.concat(
-                        forReaders(unfinished).stream(),
+        WrittenFiles preview = preview(unfinished);
+        for (String path : preview.paths()) {
+            preview.checkReplaceable(path);
+        }
+        Stream.of(
+                        preview.paths().stream(),
+                        Stream.of(WrittenFiles.LIST, CHARTS + "/"),
                         FreshFolder.names(unfinished).stream().filter(SweepFolder::isWorkFile))
+                .flatMap(names -> names)
                 .forEach(path -> paths.add(UNFINISHED + "/" + path));
         return paths;
     }
 
-    /** The page, table and charts. Earlier releases kept no list, so their charts are recognised by name. */
-    static List<String> forReaders(Path folder) throws IOException {
-        List<String> paths = new ArrayList<>(List.of(FolderRule.LIST, PAGE, TABLE, CHARTS + "/"));
-        if (Files.exists(folder.resolve(FolderRule.LIST))) {
-            paths.addAll(Files.readAllLines(folder.resolve(FolderRule.LIST)));
+    /** The page, table and charts of an interrupted sweep. */
+    static WrittenFiles preview(Path unfinished) throws IOException, CannotWriteException {
+        return WrittenFiles.in(unfinished, SweepFolder.PREVIEW, SweepPaths::forReaders);
+    }
+
+    /** The page, table and charts. Without a list of its files, a sweep's charts are recognised by name. */
+    private static List<String> forReaders(Path folder) throws IOException {
+        List<String> paths = new ArrayList<>(List.of(PAGE, TABLE, CHARTS + "/"));
+        if (Files.exists(folder.resolve(WrittenFiles.LIST))) {
+            paths.addAll(WrittenFiles.namesOnly(folder));
             return paths;
         }
         List<String> charts = FreshFolder.names(folder.resolve(CHARTS));

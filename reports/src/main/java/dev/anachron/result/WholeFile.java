@@ -1,6 +1,7 @@
 package dev.anachron.result;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * Writes a single file as a whole or not at all. It follows links, writes directly into pipes and
- * devices, and never writes into a result.
+ * Writes a single file as a whole or not at all. A file with other content is replaced only by force, and an input never. It follows links, writes
+ * directly into pipes and devices, and never writes into a result.
  */
 public final class WholeFile {
     /** More links count as a cycle, as in Linux. */
@@ -19,33 +20,57 @@ public final class WholeFile {
 
     private final Path named;
     private final Path target;
+    private final boolean force;
 
-    private WholeFile(Path named, Path target) {
+    private WholeFile(Path named, Path target, boolean force) {
         this.named = named;
         this.target = target;
+        this.force = force;
     }
 
     /**
      * Checks whether the file can be written, before its content is computed.
      *
+     * @param beginning the first bytes of every such content, as Latin-1; a file that begins otherwise is refused at once
      * @throws CannotWriteException if it cannot
      */
-    public static WholeFile at(Path named) throws CannotWriteException {
+    public static WholeFile at(Path named, String beginning, boolean force)
+            throws CannotWriteException {
         try {
             if (isStream(named)) {
-                return new WholeFile(named, named);
+                return new WholeFile(named, named, force);
             }
-            WholeFile file = new WholeFile(named, behindLinks(named));
+            WholeFile file = new WholeFile(named, behindLinks(named), force);
             if (Files.isDirectory(file.target)) {
                 throw new CannotWriteException(named, "it is a folder");
             }
             file.mayNotBeInAResult();
             file.mayHaveItsFolder();
             InputFiles.checkNotAmong(file.target);
+            WriteProtection.check(named);
+            file.mayBeginWith(beginning);
             return file;
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
         }
+    }
+
+    private void mayBeginWith(String beginning) throws IOException, CannotWriteException {
+        if (force || !Files.exists(target)) {
+            return;
+        }
+        try (InputStream in = Files.newInputStream(target)) {
+            String found =
+                    new String(in.readNBytes(beginning.length()), StandardCharsets.ISO_8859_1);
+            if (!beginning.startsWith(found)) {
+                throw otherContent();
+            }
+        }
+    }
+
+    private CannotWriteException otherContent() {
+        return new CannotWriteException(named
+                + " exists and has other content; choose another name, or replace it with --force");
     }
 
     /**
@@ -114,55 +139,59 @@ public final class WholeFile {
         }
     }
 
-    /** Writes a scenario whose name the user did not choose, with a number if another file has that name. Returns its path. */
-    public static Path addScenario(Path wanted, String yaml) throws CannotWriteException {
-        byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
+    /** Writes a file whose name the user did not choose, with a number if another file has that name. Returns its path. */
+    public static Path add(Path wanted, Content content) throws CannotWriteException {
+        byte[] bytes = content.bytes();
         Path file = wanted;
         try {
             for (int number = 2;
                     Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), bytes);
                     number++) {
-                file = Path.of(wanted.toString().replaceFirst("(\\.yaml)?$", "-" + number + "$0"));
+                file = Path.of(wanted.toString().replaceFirst("(\\.\\w+)?$", "-" + number + "$0"));
             }
         } catch (IOException e) {
             throw new CannotWriteException(file, e);
         }
         if (!Files.exists(file)) {
-            at(file).write(Content.of(bytes));
+            at(file, "", false).write(Content.of(bytes));
         }
         return file;
     }
 
-    /** Writes a file beside the target, and then replaces the target by it. */
     public void write(Content content) throws CannotWriteException {
         try {
             if (isStream(target)) {
                 try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.APPEND)) {
                     content.writeTo(out);
                 }
-            } else {
-                InputFiles.checkNotAmong(target);
-                replace(content);
+                return;
+            }
+            InputFiles.checkNotAmong(target);
+            Leftovers.fresh(target).toFile().deleteOnExit(); // also if the program is interrupted
+            Path fresh = beside(target, content);
+            if (force || !Files.exists(target)) {
+                Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
+            } else if (Files.mismatch(fresh, target) >= 0) {
+                throw otherContent();
             }
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
+        } finally {
+            Leftovers.fresh(target).toFile().delete();
         }
     }
 
-    private void replace(Content content) throws IOException {
-        if (target.getParent() != null) {
-            Files.createDirectories(target.getParent());
+    /** Writes a hidden file beside the target. The caller moves or deletes it. */
+    static Path beside(Path target, Content content) throws IOException {
+        Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
+        Leftovers.removeBeside(target);
+        Path fresh = Leftovers.fresh(target);
+        try (OutputStream out = Files.newOutputStream(fresh)) {
+            content.writeTo(out);
+        } catch (IOException e) {
+            Files.deleteIfExists(fresh);
+            throw e;
         }
-        Path fresh = target.resolveSibling(
-                "." + target.getFileName() + "." + ProcessHandle.current().pid() + ".new");
-        fresh.toFile().deleteOnExit(); // also if the program is interrupted
-        try {
-            try (OutputStream out = Files.newOutputStream(fresh)) {
-                content.writeTo(out);
-            }
-            Files.move(fresh, target, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            fresh.toFile().delete();
-        }
+        return fresh;
     }
 }

@@ -43,8 +43,8 @@ class FreshFolderTest {
             fresh.end();
             assertThatThrownBy(() -> fresh.add("charts/b.txt", out -> out.write('b')))
                     .isInstanceOf(InterruptedIOException.class);
-            assertThatThrownBy(
-                            () -> fresh.swap(new FolderRule(folder.resolve("result"), List.of())))
+            assertThatThrownBy(() -> fresh.swap(FolderRule.check(
+                            folder.resolve("result"), "a result", any -> List.of())))
                     .isInstanceOf(InterruptedIOException.class);
             assertThat(FreshFolder.names(folder)).isEmpty();
         }

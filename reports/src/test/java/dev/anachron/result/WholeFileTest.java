@@ -22,9 +22,9 @@ class WholeFileTest {
     private Path top;
 
     @Test
-    void anOlderFileGivesWay() throws Exception {
+    void forceReplacesAnOlderFile() throws Exception {
         Path file = Files.writeString(top.resolve("a.csv"), "old and longer");
-        WholeFile.at(file).write(Content.of("new"));
+        WholeFile.at(file, "", true).write(Content.of("new"));
         assertThat(file).hasContent("new");
         assertThat(names(top)).containsExactly("a.csv");
     }
@@ -36,7 +36,7 @@ class WholeFileTest {
             out.write('n');
             throw new IOException("disk full");
         };
-        assertThatThrownBy(() -> WholeFile.at(file).write(half))
+        assertThatThrownBy(() -> WholeFile.at(file, "", true).write(half))
                 .hasMessage("cannot write " + file + ": disk full");
         assertThat(file).hasContent("old");
         assertThat(names(top)).containsExactly("a.csv");
@@ -46,7 +46,7 @@ class WholeFileTest {
     void linksAreFollowed() throws Exception {
         Path file = Files.writeString(top.resolve("a.csv"), "old");
         Path link = link("link.csv", "a.csv");
-        WholeFile.at(link).write(Content.of("new"));
+        WholeFile.at(link, "", true).write(Content.of("new"));
         assertThat(link).isSymbolicLink();
         assertThat(file).hasContent("new");
     }
@@ -54,7 +54,7 @@ class WholeFileTest {
     @Test
     void linksToMissingFilesAreFollowed() throws Exception {
         Path link = link("link.csv", "a.csv");
-        WholeFile.at(link).write(Content.of("new"));
+        WholeFile.at(link, "", true).write(Content.of("new"));
         assertThat(link).isSymbolicLink();
         assertThat(top.resolve("a.csv")).hasContent("new");
     }
@@ -63,7 +63,7 @@ class WholeFileTest {
     void linksThatGoRoundInACircleAreRefused() throws Exception {
         Path link = link("a", "b");
         link("b", "a");
-        assertThatThrownBy(() -> WholeFile.at(link))
+        assertThatThrownBy(() -> WholeFile.at(link, "", true))
                 .hasMessage("cannot write " + link + ": its links go round in a circle");
     }
 
@@ -79,7 +79,7 @@ class WholeFileTest {
                 return e.toString();
             }
         });
-        WholeFile.at(pipe).write(Content.of("new"));
+        WholeFile.at(pipe, "", true).write(Content.of("new"));
         assertThat(reader.get()).isEqualTo("new");
         assertThat(Files.isRegularFile(pipe)).isFalse();
     }
@@ -99,7 +99,7 @@ class WholeFileTest {
         ResultFolder.write(folder, "dethroned-leader", ResultFolderTest.files("base"));
         Files.createSymbolicLink(folder.resolve("link"), folder);
         String before = Files.readString(folder.resolve("result.json"));
-        assertThatThrownBy(() -> WholeFile.at(folder.resolve(name)))
+        assertThatThrownBy(() -> WholeFile.at(folder.resolve(name), "", true))
                 .isInstanceOf(CannotWriteException.class)
                 .hasMessageEndingWith("7 is a result, which only a run writes");
         assertThat(folder.resolve("result.json")).hasContent(before);
@@ -108,13 +108,13 @@ class WholeFileTest {
     @Test
     void besideAResultIsRoom() throws Exception {
         ResultFolder.write(top.resolve("7"), "dethroned-leader", ResultFolderTest.files("base"));
-        WholeFile.at(top.resolve("7.csv")).write(Content.of("new"));
+        WholeFile.at(top.resolve("7.csv"), "", true).write(Content.of("new"));
         assertThat(names(top)).containsExactly("7", "7.csv");
     }
 
     @Test
     void aFolderIsNoFile() {
-        assertThatThrownBy(() -> WholeFile.at(top))
+        assertThatThrownBy(() -> WholeFile.at(top, "", true))
                 .hasMessage("cannot write " + top + ": it is a folder");
     }
 

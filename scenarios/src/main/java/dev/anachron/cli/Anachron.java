@@ -239,6 +239,7 @@ final class Anachron {
         }
         InputFiles inputs = InputFiles.protect();
         try (inputs) {
+            own.forEach(InputFiles::add);
             known.programs().forEach(program -> checkTools(program, last));
             return new RunLast().execute(parsed);
         } finally {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TranscriptsTest {
     private static final String HISTORIES = "src/test/resources/dev/anachron/histories/good/";
     /** Words of the commands below that stand for a path in the test's own folder. */
-    private static final String PATH = "(good|bad|idle|vain|nowhere|result|set)(/.*|\\.yaml)?|\\.";
+    private static final String PATH = "(good|bad|idle|vain|nowhere|result|set|four)(/.*|\\.yaml)?|\\.";
 
     @TempDir
     private Path folder;
@@ -194,10 +194,10 @@ class TranscriptsTest {
                         "run good.yaml --details --no-report --out set",
                         "edit set/result.json",
                         "compare result set",
-                        "run good.yaml --details --no-report --out set --seed 4 --set clients.c1.rate=10/s",
-                        "compare result set",
-                        "cut set/trace.jsonl",
-                        "compare result set",
+                        "run good.yaml --details --no-report --out four --seed 4 --set clients.c1.rate=10/s",
+                        "compare result four",
+                        "cut four/trace.jsonl",
+                        "compare result four",
                         "compare result nowhere",
                         "compare"),
                 golden(

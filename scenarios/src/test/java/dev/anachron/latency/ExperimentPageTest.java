@@ -46,7 +46,7 @@ class ExperimentPageTest {
     }
 
     private Summary run(String yaml) throws Exception {
-        return Experiment.of(new Source("e.yaml", yaml)).run("e", folder);
+        return Experiment.of(new Source("e.yaml", yaml)).run("e");
     }
 
     @Test

@@ -76,7 +76,7 @@ class SweepTableTest {
                 scenario,
                 Judgement.check(Runs.simulate(scenario, Simulation::run, Progress.NONE)),
                 new Runs.Maker("", ""));
-        Summary summary = Experiment.of(source).run("e", folder);
+        Summary summary = Experiment.of(source).run("e");
         RunTable swept = SweepTable.of(summary, Integer.MAX_VALUE, "");
         for (String fact : facts(RunTable.of(report, false))) {
             if (fact.matches(
@@ -163,7 +163,7 @@ class SweepTableTest {
             """)
     void onlyClientsOfOneLevelAndRegionArePooled(String more, String rows) throws Exception {
         assertThat(Experiment.of(new Source("e.yaml", TWO_READERS + more.replace("; ", "\n")))
-                        .run("e", folder)
+                        .run("e")
                         .tallies())
                 .allMatch(tally -> String.join(" ", tally.clients()).equals(rows));
     }

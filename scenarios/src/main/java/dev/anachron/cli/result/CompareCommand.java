@@ -1,8 +1,10 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Subcommand;
+import dev.anachron.page.ReportPage;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.WholeFile;
 import dev.anachron.run.Judgement;
@@ -55,6 +57,9 @@ public final class CompareCommand extends Subcommand {
     @Mixin
     TwinArguments twin;
 
+    @Mixin
+    ForceArgument force;
+
     @Override
     public Integer call() throws Exception {
         String complaint = twin.complaint(!results.isEmpty(), out != null);
@@ -74,7 +79,7 @@ public final class CompareCommand extends Subcommand {
         for (Path result : results) {
             stored.add(ResultSearch.read(result, "compare"));
         }
-        WholeFile file = out == null ? null : WholeFile.at(out);
+        WholeFile file = out == null ? null : force.file(out, ReportPage.BEGINNING);
         SideBySide page = out == null ? null : new SideBySide(stored);
         List<Comparison> comparisons = new ArrayList<>();
         for (Comparison.Pair pair : Comparison.pairs(stored)) {

@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.LinesTo;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,17 +55,19 @@ public final class ExportCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description =
-                    "The file, which may exist and is then replaced; standard output by default.")
+            description = "The file; standard output by default.")
     @Nullable
     Path out;
+
+    @Mixin
+    ForceArgument force;
 
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
         Export export = export();
         StoredResult stored = ResultSearch.read(result, "export");
-        WholeFile file = out == null ? null : WholeFile.at(out);
+        WholeFile file = out == null ? null : force.file(out, export.beginning());
         try (TraceStores stores = new TraceStores(stored.folder(), TraceStores.IN_MEMORY)) {
             StoredResult.Variant wanted = stored.variant(variant);
             Scenario scenario = Replay.load(stored, List.of(wanted.name())).scenario();

@@ -29,18 +29,20 @@ public final class ExportTestCommand extends Subcommand {
     @Nullable
     Path out;
 
+    @Option(names = "--force", description = "Replace a test that differs.")
+    boolean force;
+
     @Override
     public Integer call() throws Exception {
         StoredResult stored = ResultSearch.read(result, "export-test");
         Path folder = out == null
                 ? Path.of("tests", stored.scenario(), OutputFolder.nameOf(stored))
                 : out;
-        mayReplace(folder);
         Set<String> unmet = new TreeSet<>();
         for (StoredResult.Variant variant : stored.variants()) {
             unmet.addAll(stored.unmet(variant));
         }
-        KeptTest.keep(stored, folder);
+        KeptTest.keep(stored, folder, force);
         if (!unmet.isEmpty()) {
             terminal()
                     .remark("anachron: notice: this run did not meet 'expect' for "

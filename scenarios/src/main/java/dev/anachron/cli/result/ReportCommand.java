@@ -1,9 +1,11 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.cli.option.ChartArguments;
+import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.WorkLine;
+import dev.anachron.page.ReportPage;
 import dev.anachron.result.Content;
 import dev.anachron.result.RenderedFiles;
 import dev.anachron.result.ReportJson;
@@ -26,7 +28,6 @@ import picocli.CommandLine.Parameters;
         name = "report",
         description = {
             "Creates the report of a result again, without a run: in its place, or in another file.",
-            "Deletes charts that are no longer selected.",
             "For several results it creates one page, with their variants side by side."
         })
 public final class ReportCommand extends Subcommand {
@@ -50,6 +51,9 @@ public final class ReportCommand extends Subcommand {
 
     @Mixin
     ChartArguments charts;
+
+    @Mixin
+    ForceArgument force;
 
     @Override
     public Integer call() throws Exception {
@@ -81,14 +85,15 @@ public final class ReportCommand extends Subcommand {
     }
 
     private ReportJson.Stored written(StoredResult stored) throws Exception {
+        WholeFile file = out == null ? null : force.file(out, ReportPage.BEGINNING);
         ReportJson.Stored page = ReportJson.stored(stored);
-        if (out == null) {
+        if (file == null) {
             ResultFolder.renew(
-                    stored, RenderedFiles.of(page.page(), page.request(), charts.rendering()));
+                    stored,
+                    RenderedFiles.addedTo(
+                            stored.folder(), page.page(), page.request(), charts.rendering()));
         } else {
-            WholeFile.at(out)
-                    .write(Content.of(
-                            RenderedFiles.html(page.page(), page.request(), charts.lesson)));
+            file.write(Content.of(RenderedFiles.html(page.page(), page.request(), charts.lesson)));
         }
         return page;
     }
@@ -97,7 +102,8 @@ public final class ReportCommand extends Subcommand {
         if (out == null) {
             throw usage("several results make one page; say --out FILE");
         }
-        new SideBySide(stored).write(WholeFile.at(out), List.of());
+        WholeFile file = force.file(out, ReportPage.BEGINNING);
+        new SideBySide(stored).write(file, List.of());
         return out;
     }
 }

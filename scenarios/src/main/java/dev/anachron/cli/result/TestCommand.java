@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.engine.SimulationException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -62,10 +64,13 @@ public final class TestCommand extends Subcommand {
         }
     }
 
+    @Mixin
+    ForceArgument force;
+
     @Override
     public Integer call() throws Exception {
-        WholeFile file = junit == null ? null : WholeFile.at(junit);
         List<Path> tests = KeptTest.in(folder);
+        WholeFile file = junit == null ? null : force.file(junit, JUnitXml.BEGINNING);
         if (tests.isEmpty()) {
             throw new DamagedResultException(folder
                     + ": has no test; 'anachron export-test RESULT --out " + folder

@@ -55,7 +55,8 @@ final class TestText {
                             List.of(),
                             List.of())
                     + " --no-report --out RESULT");
-            line("    anachron export-test RESULT --out " + Shell.quoted(folder.toString()));
+            line("    anachron export-test RESULT --out " + Shell.quoted(folder.toString())
+                    + " --force");
         }
     }
 

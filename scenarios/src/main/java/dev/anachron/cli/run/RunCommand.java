@@ -22,6 +22,7 @@ import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultDraft;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.ResultJson;
+import dev.anachron.result.ShutdownHook;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
@@ -214,6 +215,8 @@ public final class RunCommand extends Subcommand {
         EarlierFiles earlier = EarlierFiles.in(folder);
         headline.works(noReport ? "writing the result" : "writing the page");
         Report shown = report;
+        ShutdownHook interrupted =
+                ShutdownHook.add(() -> earlier.tellInterrupted(terminal().err()));
         try {
             if (noReport) {
                 ResultWriter.finish(report, loaded, request, draft, Rendering.NOTHING);
@@ -221,6 +224,7 @@ public final class RunCommand extends Subcommand {
                 shown = showAndWrite(report, loaded, request, draft);
             }
         } finally {
+            interrupted.remove();
             headline.rests();
             earlier.tellReplaced(terminal().err());
         }

@@ -6,6 +6,8 @@ import dev.anachron.load.document.ScenarioSchema;
 import dev.anachron.page.Installation;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.WholeFile;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.text.Nearest;
@@ -91,21 +93,19 @@ public final class NewCommand extends Subcommand {
         return Exit.OK;
     }
 
-    /** An older schema is replaced, since it may lack keys of this version. */
+    /** A schema with other content may be edited or in use, so the new one then gets a number. */
     private void scenario() throws CannotWriteException {
         Path scenario = out.resolve(name + ".yaml");
         if (Files.exists(scenario)) {
             throw new CannotWriteException(
                     "there is '" + scenario + "' already; expected another name");
         }
-        try {
-            Files.createDirectories(out.toAbsolutePath());
-            Files.writeString(out.resolve(SCHEMA), ScenarioSchema.text());
-            write("scenario.yaml", scenario);
-        } catch (IOException e) {
-            throw new CannotWriteException("cannot write to '" + out.toAbsolutePath() + "'");
-        }
-        line("Wrote " + scenario + ", and " + SCHEMA + " for editors. Run it:");
+        WholeFile file = WholeFile.at(scenario, "", false);
+        String schema =
+                String.valueOf(WholeFile.add(out.resolve(SCHEMA), Content.of(ScenarioSchema.text()))
+                        .getFileName());
+        file.write(Content.of(filled("scenario.yaml").replace(SCHEMA, schema)));
+        line("Wrote " + scenario + ", and " + schema + " for editors. Run it:");
         line("  anachron run " + Shell.quoted(scenario.toString()));
     }
 

@@ -11,6 +11,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.WholeFile;
@@ -88,6 +89,11 @@ public final class HuntCommand extends Subcommand {
         Map<Scenario.Variant, Hunt> hunts = new LinkedHashMap<>();
         for (Scenario.Variant variant : scenario.variants()) {
             check(folder(root, scenario, variant, 1), name);
+            for (int finding = 2;
+                    hunting.all && Files.exists(folder(root, scenario, variant, finding));
+                    finding++) {
+                check(folder(root, scenario, variant, finding), name);
+            }
             hunts.put(
                     variant,
                     new Hunt(
@@ -219,7 +225,7 @@ public final class HuntCommand extends Subcommand {
                         .ifPresent(step -> text.wrongStep(step.getKey(), step.getValue()));
                 text.smallest(told.get(), folder);
             } else {
-                Path file = WholeFile.addScenario(Path.of(folder + ".yaml"), smallest.yaml());
+                Path file = WholeFile.add(Path.of(folder + ".yaml"), Content.of(smallest.yaml()));
                 progress.written(failedRun);
                 text.aborted(failedRun, file);
             }

@@ -3,6 +3,7 @@ package dev.anachron.cli.search;
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.search.hunt.FailedRun;
@@ -120,7 +121,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
             try {
 
                 terminal.remark(finding.getKey().symptom().title() + " in "
-                        + WholeFile.addScenario(file, finding.getValue().get()));
+                        + WholeFile.add(file, Content.of(finding.getValue().get())));
             } catch (CannotWriteException e) {
                 terminal.remark(String.valueOf(e.getMessage()));
             }

@@ -3,6 +3,7 @@ package dev.anachron.cli.search;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.option.PromiseArgument;
 import dev.anachron.cli.option.PromiseArgument.Broken;
 import dev.anachron.cli.option.ScenarioArguments;
@@ -22,7 +23,6 @@ import dev.anachron.result.WholeFile;
 import dev.anachron.search.odds.ResampledRuns;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Share;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +59,9 @@ public final class OddsCommand extends Subcommand {
     @Nullable
     Path out;
 
+    @Mixin
+    ForceArgument force;
+
     @Override
     public Integer call() throws Exception {
         if (futures < 1) {
@@ -74,21 +77,22 @@ public final class OddsCommand extends Subcommand {
         if (!picture.toString().endsWith(".svg") && !Pictures.canPaint()) {
             picture = Path.of(picture.toString().replaceFirst("(\\.png)?$", ".svg"));
         }
-        WholeFile file = WholeFile.at(picture);
+        boolean svg = picture.toString().endsWith(".svg");
+        WholeFile file = out == null ? null : force.file(picture, svg ? "<svg" : "\u0089PNG");
         try (TraceStores stores = TraceStores.temporary()) {
             Broken broken = promise.run(arguments, loaded, stores, terminal()).get(0);
             Judged judged = broken.judged();
             Odds odds = ResampledRuns.of(judged, broken.finding(), futures);
             print(judged, odds);
             Figure figure = new OddsChart().draw(judged.with(odds));
-            Path above = picture.toAbsolutePath().getParent();
-            if (out == null && above != null) {
-                Files.createDirectories(above);
+            Content content = svg
+                    ? Content.of(Svg.render(figure.drawing(), "odds"))
+                    : Content.of(Png.render(figure.drawing()));
+            if (file == null) {
+                picture = WholeFile.add(picture, content);
+            } else {
+                file.write(content);
             }
-            file.write(
-                    picture.toString().endsWith(".svg")
-                            ? Content.of(Svg.render(figure.drawing(), "odds"))
-                            : Content.of(Png.render(figure.drawing())));
             line("Picture: " + picture);
         }
         return Exit.OK;

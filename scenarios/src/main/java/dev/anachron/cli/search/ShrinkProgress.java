@@ -3,6 +3,7 @@ package dev.anachron.cli.search;
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.search.shrink.Shrink;
@@ -52,7 +53,7 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
             try {
 
                 terminal.remark(
-                        "\nThe smallest scenario so far: " + WholeFile.addScenario(file, yaml));
+                        "\nThe smallest scenario so far: " + WholeFile.add(file, Content.of(yaml)));
             } catch (CannotWriteException e) {
                 terminal.remark("\n" + e.getMessage());
             }

@@ -11,7 +11,6 @@ import dev.anachron.load.StoredScenario;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.result.SweepFolder;
-import dev.anachron.run.Version;
 import dev.anachron.search.parallel.Engine.Crew;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.search.sweep.Plan;
@@ -110,11 +109,10 @@ public final class SweepCommand extends Subcommand {
         try (Crew<Task, List<Ending>> crew =
                         machines.engine.crew(trials, machines.master, arguments.jobs);
                 SweepFolder into = SweepFolder.begin(folder, design, resume)) {
-            into.discardedVersion()
-                    .ifPresent(version -> terminal()
+            into.discarded()
+                    .ifPresent(why -> terminal()
                             .err()
-                            .println("anachron: warning: Anachron " + version
-                                    + " began this sweep, this is " + Version.text()
+                            .println("anachron: warning: " + why
                                     + "; its runs are made again, since they may differ"));
             long finished = into.seeds();
             Sweep sweep = new Sweep(plan, into);

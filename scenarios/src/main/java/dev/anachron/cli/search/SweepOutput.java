@@ -1,16 +1,18 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.JUnitXml;
 import dev.anachron.result.SweepJson;
-import dev.anachron.result.WholeFile;
 import dev.anachron.search.sweep.SweepFiles;
 import dev.anachron.sweep.Summary;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prints the results of a sweep, in addition to the files in its folder. */
@@ -25,19 +27,19 @@ final class SweepOutput {
     @Nullable
     Path junit;
 
+    @Mixin
+    ForceArgument force;
+
     /** Checks before the first run that the report can be written. */
     void check() throws CannotWriteException {
         if (junit != null) {
-            WholeFile.at(junit);
+            force.file(junit, JUnitXml.BEGINNING);
         }
     }
 
     /** Prints the requested output, and returns the exit code. */
     int tell(Terminal terminal, String title, Summary summary, Path folder)
             throws CannotWriteException {
-        if (junit != null) {
-            SweepFiles.junit(summary, junit);
-        }
         if (json) {
             byte[] bytes = SweepJson.summary(summary);
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
@@ -50,6 +52,9 @@ final class SweepOutput {
                                 .println(
                                         notice
                                                 + " The SVG files beside them, as --svg writes them for a run, have them."));
+        if (junit != null) {
+            force.file(junit, JUnitXml.BEGINNING).write(SweepFiles.junit(summary));
+        }
         return Exit.of(summary.outcome());
     }
 }

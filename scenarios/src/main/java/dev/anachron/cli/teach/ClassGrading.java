@@ -4,11 +4,12 @@ import dev.anachron.cli.terminal.Exit;
 import dev.anachron.export.Csv;
 import dev.anachron.load.course.Lab;
 import dev.anachron.program.process.LimitClock;
+import dev.anachron.program.process.TemporaryFolders;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.JsonTree;
+import dev.anachron.result.ListedFolder;
 import dev.anachron.result.ShutdownHook;
-import dev.anachron.result.WholeFile;
 import dev.anachron.teach.grade.GradeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
     private static final int MINUTES_AT_MOST = 30;
 
     Path table() {
-        return out.resolve("grades.csv");
+        return out.resolve(GradeFiles.TABLE);
     }
 
     /** Writes the table after each submission, and returns whether all got a whole grade. */
@@ -40,13 +41,20 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                         Stream.of("student", "points", "remark", "first failure"),
                         lab.tasks().stream().map(task -> Csv.text(task.title())))
                 .toList()));
+        ListedFolder all = GradeFiles.ofClass(out);
+        all.check(List.of(GradeFiles.TABLE));
+        for (Path code : submissions) {
+            GradeFiles.of(out, student(code)).check();
+        }
+        Path log = TemporaryFolders.untilExit("anachron-grade").resolve("log");
         boolean whole = true;
         for (Path code : submissions) {
             String student = student(code);
-            Path folder = Files.createDirectories(GradeFiles.of(out, student).folder());
-            Path file = folder.resolve("results.json");
-            Files.deleteIfExists(file);
-            int exit = run(code, student, folder);
+            GradeFiles files = GradeFiles.of(out, student);
+            Path file = files.points();
+            files.deletePoints();
+            int exit = run(code, student, files.folder(), log);
+            files.writeLog(to -> Files.copy(log, to));
             JsonNode results = JsonTree.of(Files.exists(file) ? Files.readString(file) : "{}");
             String remark = !Files.exists(file)
                     ? "not graded"
@@ -71,14 +79,13 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                     .toList()));
             // Excel needs a byte order mark for accents; plain tables spare other readers that.
             String mark = table.chars().allMatch(c -> c < 128) ? "" : "\uFEFF";
-            WholeFile.at(table()).write(Content.of(mark + table));
+            all.write(GradeFiles.TABLE, Content.of(mark + table));
             progress.accept("[" + (submissions.indexOf(code) + 1) + " of " + submissions.size()
                     + "] " + student + ": "
                     + (points.isEmpty() ? "" : points + " of " + lab.points() + " points")
-                    + (remark.isEmpty()
-                            ? ""
-                            : " (" + remark + "; see " + folder.resolve("grade.log") + ")"));
+                    + (remark.isEmpty() ? "" : " (" + remark + "; see " + files.log() + ")"));
         }
+        all.complete(GradeFiles.TABLE);
         return whole;
     }
 
@@ -93,7 +100,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
     }
 
     /** The exit code; -1 if it took too long. */
-    private int run(Path code, String student, Path folder)
+    private int run(Path code, String student, Path folder, Path log)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -110,7 +117,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
         command.addAll(arguments);
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("grade.log").toFile())
+                .redirectOutput(log.toFile())
                 .start();
         Runnable end = () -> {
             List<ProcessHandle> nodes = process.descendants().toList();

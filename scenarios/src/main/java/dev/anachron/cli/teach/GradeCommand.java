@@ -16,6 +16,7 @@ import dev.anachron.teach.grade.GradeFiles;
 import dev.anachron.teach.grade.Grading;
 import dev.anachron.text.UnreadableFileException;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,8 +80,11 @@ public final class GradeCommand extends Subcommand {
         } else if (student == null) {
             throw usage("expected --student ID, or --submissions DIR");
         }
-        if (out != null) {
+        if (out != null || Files.exists(files().folder())) {
             files().check();
+        }
+        mayReplace(files().folder());
+        if (out != null) {
             mayReplace(files().failure());
         }
         line(lab.name() + " · " + student);
@@ -166,6 +170,7 @@ public final class GradeCommand extends Subcommand {
                 });
         line(lab.name() + " · " + Counts.of(all.size(), "submission"));
         terminal().out().flush();
+        mayReplace(grading.out());
         boolean whole = grading.grade(all);
         line("Table: " + grading.table());
         return whole ? Exit.OK : Exit.USAGE;

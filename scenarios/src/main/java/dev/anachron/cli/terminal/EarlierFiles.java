@@ -1,6 +1,7 @@
 package dev.anachron.cli.terminal;
 
 import dev.anachron.base.Enumerations;
+import dev.anachron.result.EarlierCopies;
 import dev.anachron.result.StoredFolders;
 import dev.anachron.result.SweepFolder;
 
@@ -20,8 +21,10 @@ import java.util.stream.Stream;
  *
  * @param named the folder as the user wrote it
  * @param names the paths within it; those of folders end with a slash
+ * @param copies the files that were kept under another name before
  */
-public record EarlierFiles(Path named, Path folder, String identity, List<String> names) {
+public record EarlierFiles(
+        Path named, Path folder, String identity, List<String> names, List<Path> copies) {
     private static final int NAMED_AT_MOST = 12;
 
     public static EarlierFiles in(Path named) {
@@ -39,11 +42,19 @@ public record EarlierFiles(Path named, Path folder, String identity, List<String
                                 .map(path -> folder.relativize(path).toString().replace('\\', '/')
                                         + (Files.isDirectory(path) ? "/" : ""))
                                 .sorted()
-                                .toList());
+                                .toList(),
+                        EarlierCopies.in(folder));
             }
         } catch (IOException | UncheckedIOException e) {
-            return new EarlierFiles(named, named, "", List.of()); // there is no earlier result
+            return new EarlierFiles(
+                    named, named, "", List.of(), List.of()); // there is no earlier result
         }
+    }
+
+    public void tellInterrupted(PrintWriter to) {
+        to.println("\nanachron: interrupted before this result was written"
+                + (identity.isEmpty() ? "" : "; the earlier one in " + named + " stays"));
+        to.flush();
     }
 
     /** A removed folder is listed without its files. */
@@ -62,7 +73,15 @@ public record EarlierFiles(Path named, Path folder, String identity, List<String
                             ? ""
                             : " and removed " + Enumerations.first(NAMED_AT_MOST, gone))
                     + "; use another --out to keep an earlier result");
-            to.flush();
         }
+        List<String> kept = EarlierCopies.in(folder).stream()
+                .filter(copy -> !copies.contains(copy))
+                .map(copy -> named.resolve(folder.relativize(copy)).toString())
+                .toList();
+        if (!kept.isEmpty()) {
+            to.println("anachron: notice: files that you may have edited are kept as "
+                    + Enumerations.first(NAMED_AT_MOST, kept));
+        }
+        to.flush();
     }
 }

@@ -6,6 +6,7 @@ import dev.anachron.histories.event.Recorded;
 import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
+import java.text.Normalizer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -125,8 +126,16 @@ record OperationPayload(
             throw ended.wrong(
                     "process " + one.process.name() + " ends its :" + one.function.text() + " with "
                             + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
-                            + " in line " + one.place.line() + "; expected " + expected);
+                            + " in line " + one.place.line()
+                            + (composed(ended).equals(composed(began))
+                                    ? ". They look alike, but only one has its accent as a separate character"
+                                    : "")
+                            + "; expected " + expected);
         }
+    }
+
+    private static String composed(Edn value) {
+        return Normalizer.normalize(value.text(), Normalizer.Form.NFC);
     }
 
     private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {

@@ -32,7 +32,6 @@ import dev.anachron.text.SourcePosition;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -253,14 +252,14 @@ public final class Experiment {
         }
     }
 
-    /** Runs it on this machine, with a temporary folder inside the given one. */
-    public Summary run(String name, Path scratch)
+    /** Runs it on this machine, in a temporary folder. */
+    public Summary run(String name)
             throws InvalidScenarioException, CannotWriteException, IOException,
                     InterruptedException {
         Plan plan = plan(name, seeds(), Design.Part.WHOLE, StoppingRule.NEVER);
         try (var crew = new ThisMachine().crew(trials, null, null);
                 SweepFolder folder = SweepFolder.begin(
-                        Files.createTempDirectory(scratch, ".sweep"), plan.design(), false)) {
+                        Files.createTempDirectory("anachron-sweep"), plan.design(), false)) {
             try {
                 Sweep sweep = new Sweep(plan, folder);
                 sweep.run(crew, StoppingRule.NEVER, (seeds, tallies) -> {});

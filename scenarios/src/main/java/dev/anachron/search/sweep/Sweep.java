@@ -88,8 +88,9 @@ public final class Sweep {
                         return !enough.reached(folder.seeds(), plan.variables(), tallies);
                     }));
         } catch (UncheckedIOException e) {
-            throw new CannotWriteException("cannot keep what is finished: "
-                    + Objects.requireNonNull(e.getCause()).getMessage());
+            throw new CannotWriteException("cannot write " + folder.named() + ": "
+                    + Objects.requireNonNull(e.getCause()).getMessage()
+                    + ". The finished runs are kept; go on with the same command and --resume");
         } finally {
             if (!keeper.remove()) {
                 // Blocks until Java ends, so that only the hooks print after an interruption.
@@ -134,7 +135,7 @@ public final class Sweep {
                 Summary summary = summary();
                 watcher.previewed(summary, folder.preview(SweepFiles.forReaders(summary, folder)));
             }
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException | CannotWriteException e) {
             // These runs will be repeated.
         }
     }

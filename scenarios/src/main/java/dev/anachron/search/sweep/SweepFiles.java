@@ -9,7 +9,6 @@ import dev.anachron.picture.render.Png;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.picture.view.sweep.SweepOverview;
-import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.JUnitXml;
 import dev.anachron.result.JUnitXml.Outcome;
@@ -17,12 +16,10 @@ import dev.anachron.result.JUnitXml.Suite;
 import dev.anachron.result.JUnitXml.Test;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.result.SweepJson;
-import dev.anachron.result.WholeFile;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.ExpectationResult;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,8 +61,8 @@ public final class SweepFiles {
         return files;
     }
 
-    /** Writes a test suite for each cell, with a test for each expectation, for build servers. */
-    public static void junit(Summary summary, Path file) throws CannotWriteException {
+    /** A test suite for each cell, with a test for each expectation, for build servers. */
+    public static Content junit(Summary summary) {
         String scenario = summary.design().scenario();
         List<Suite> suites = summary.tallies().stream()
                 .map(tally -> new Suite(
@@ -73,7 +70,7 @@ public final class SweepFiles {
                         scenario + "." + tally.cell().title(),
                         tests(tally)))
                 .toList();
-        WholeFile.at(file).write(JUnitXml.of(scenario, suites));
+        return JUnitXml.of(scenario, suites);
     }
 
     private static List<Test> tests(Tally tally) {

@@ -132,7 +132,7 @@ public final class Site {
     public void write(String name, Experiment experiment)
             throws InvalidScenarioException, CannotWriteException, IOException,
                     InterruptedException {
-        SweepView page = SweepView.of(experiment.run(name, scratch));
+        SweepView page = SweepView.of(experiment.run(name));
         String file = "experiments/" + SiteMap.page(page.summary().design().scenario());
         folder.add(file, Content.of(ReportPage.inSite(page)));
         SweepCharts.of(page.summary()).values().stream()

@@ -6,21 +6,32 @@ import dev.anachron.load.course.Lab;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.JUnitXml;
+import dev.anachron.result.JsonTree;
+import dev.anachron.result.ListedFolder;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
-import dev.anachron.result.WholeFile;
 import dev.anachron.run.Shell;
 import dev.anachron.search.shrink.Specimen;
-
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /** The files of a grade: for build servers, for Gradescope and for the student. */
 public record GradeFiles(Path folder) {
+    public static final String TABLE = "grades.csv";
+    private static final String KIND = "a grade";
+    private static final String POINTS = "results.json";
+    private static final String JUNIT = "junit.xml";
+    private static final String LOG = "grade.log";
+    private static final String SCENARIO = Grade.Hint.SCENARIO + ".yaml";
+    private static final List<String> NAMES = List.of(POINTS, JUNIT, LOG, SCENARIO);
+
     /** The folder of the first failure's result. */
     public Path failure() {
         return folder.resolve(Grade.Hint.SCENARIO);
@@ -28,26 +39,64 @@ public record GradeFiles(Path folder) {
 
     /** Fails if the files could not be written. */
     public void check() throws CannotWriteException {
+        listed().check(NAMES);
         ResultFolder.check(failure(), Grade.Hint.SCENARIO);
     }
 
+    private ListedFolder listed() {
+        return new ListedFolder(folder, KIND, hasGrade() ? NAMES : List.of());
+    }
+
+    /** Whether the folder has Anachron's points, and not another program's file of that name. */
+    private boolean hasGrade() {
+        try {
+            return JsonTree.of(Files.readString(points())).has("test_output_format");
+        } catch (IOException | JacksonException e) {
+            return false;
+        }
+    }
+
+    /** The folder with the table of a class, and with a folder for each student. */
+    public static ListedFolder ofClass(Path all) {
+        boolean graded = Stream.ofNullable(all.toFile().listFiles())
+                .flatMap(Stream::of)
+                .anyMatch(student -> new GradeFiles(student.toPath()).hasGrade());
+        return new ListedFolder(all, KIND, graded ? List.of(TABLE) : List.of());
+    }
+
+    /** The file with the points, for Gradescope. */
+    public Path points() {
+        return folder.resolve(POINTS);
+    }
+
+    public void deletePoints() throws CannotWriteException {
+        listed().delete(POINTS);
+    }
+
     public void writePoints(Lab lab, Grade grade) throws CannotWriteException {
-        WholeFile.at(folder.resolve("results.json"))
-                .write(Content.of(gradescope(grade).pretty()));
-        WholeFile.at(folder.resolve("junit.xml")).write(junit(lab, grade));
+        listed().write(POINTS, Content.of(gradescope(grade).pretty()));
+        listed().write(JUNIT, junit(lab, grade));
+    }
+
+    public Path log() {
+        return folder.resolve(LOG);
+    }
+
+    public void writeLog(Content printed) throws CannotWriteException {
+        listed().write(LOG, printed);
     }
 
     /** The file of a failure that has no result. */
     public Path scenario() {
-        return folder.resolve(Grade.Hint.SCENARIO + ".yaml");
+        return folder.resolve(SCENARIO);
     }
 
     public void write(Lab lab, Grade grade) throws CannotWriteException {
         writePoints(lab, grade);
         if (grade.hint().yaml().isEmpty()) {
-            scenario().toFile().delete();
+            listed().delete(SCENARIO);
         } else {
-            WholeFile.at(scenario()).write(Content.of(grade.hint().yaml()));
+            listed().write(SCENARIO, Content.of(grade.hint().yaml()));
         }
         Specimen run = grade.hint().run();
         if (run != null) {

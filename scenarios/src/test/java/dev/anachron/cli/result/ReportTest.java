@@ -75,26 +75,17 @@ class ReportTest {
         assertThat(charts(shared)).isEmpty();
     }
 
-    /** A chart that was not chosen this time goes; what somebody else put there stays. */
     @Test
-    void picturesOfAnEarlierChoiceGo() throws Exception {
+    void picturesOfAnEarlierChoiceStay() throws Exception {
         Path result = result("result");
         Ran.of("report", result.toString(), "--charts", "latency,timeline", "--svg");
-        Path own = Files.writeString(result.resolve("sticky/charts/notes.txt"), "dear");
-        assertThat(Ran.of("report", result.toString(), "--charts", "latency").code())
-                .isZero();
-        assertThat(charts(result))
-                .containsOnly(
-                        "charts/contact-sheet.png",
-                        "charts/latency-by-variant.png",
-                        "roaming/charts/latency.png",
-                        "sticky/charts/latency.png",
-                        "sticky/charts/notes.txt",
-                        "version-token/charts/latency.png");
-        Files.delete(own);
-        assertThat(Ran.of("report", result.toString(), "--charts", "none").code())
-                .isZero();
-        assertThat(digests(result)).isEqualTo(digests(shared.resolve("result")));
+        Files.writeString(result.resolve("sticky/charts/notes.txt"), "dear");
+        SortedMap<String, String> before = digests(result);
+        for (String choice : List.of("latency", "none")) {
+            assertThat(Ran.of("report", result.toString(), "--charts", choice).code())
+                    .isZero();
+            assertThat(digests(result)).isEqualTo(before);
+        }
     }
 
     @Test
@@ -225,7 +216,7 @@ class ReportTest {
         for (String picture : charts(result)) {
             Files.delete(result.resolve(picture));
         }
-        Files.writeString(result.resolve("report.html"), "gone");
+        Files.delete(result.resolve("report.html"));
     }
 
     private static List<String> charts(Path result) throws IOException {

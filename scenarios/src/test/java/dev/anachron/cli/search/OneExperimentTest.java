@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.result.Content;
 import dev.anachron.result.JsonTree;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.result.WholeFile;
@@ -150,15 +151,13 @@ class OneExperimentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sweep ~/s.yaml", "run ~/s.yaml --no-report", "export-test ~/r"})
+    @ValueSource(strings = {"sweep ~/s.yaml", "run ~/s.yaml --no-report"})
     void systemFilesAreIgnoredAndADifferentResultGetsANotice(String command) throws IOException {
         given("small-sweep");
-        ran("run ~/s.yaml --no-report --out ~/r");
         Path system = put("a/.DS_Store", "view");
         assertThat(ran(command + " --out ~/a").code()).isZero();
         assertThat(ran(command + " --out ~/a").err()).doesNotContain("--out");
         edit("nodes: 3", "nodes: 5");
-        ran("run ~/s.yaml --no-report --out ~/r");
         assertThat(ran(command + " --out ~/a").err()).contains("replaced a different result");
         assertThat(system).hasContent("view");
     }
@@ -166,7 +165,9 @@ class OneExperimentTest {
     @Test
     void theScenarioOfAnInterruptedSearchReplacesNoOther() throws Exception {
         Path own = put("s.yaml", "mine");
-        assertThat(WholeFile.addScenario(own, "found")).hasFileName("s-2.yaml").hasContent("found");
+        assertThat(WholeFile.add(own, Content.of("found")))
+                .hasFileName("s-2.yaml")
+                .hasContent("found");
         assertThat(own).hasContent("mine");
     }
 

@@ -212,8 +212,7 @@ class SweepTest {
         sweep("whole");
         SortedMap<String, String> whole = files("whole");
         sweep("begun", "--resume");
-        Path begun = folder.resolve("begun");
-        Path unfinished = Files.createDirectories(begun.resolve("unfinished"));
+        Path unfinished = unfinished("begun", "whole");
         List<String> lines = file("whole", "sweep.jsonl").lines().toList();
         Files.writeString(unfinished.resolve("cell-1.jsonl"), text(lines.subList(0, 6)));
         Files.writeString(
@@ -239,7 +238,7 @@ class SweepTest {
                 List.of(lines.get(7), lines.get(20)),
                 List.of(lines.get(19), lines.get(7)));
         for (List<String> early : damaged) {
-            Path unfinished = Files.createDirectories(folder.resolve("begun/unfinished"));
+            Path unfinished = unfinished("begun", "whole");
             Files.writeString(unfinished.resolve("early.jsonl"), text(early));
             assertThat(sweep("begun", "--resume").err()).contains("ran 24 runs");
             assertThat(file("begun", "sweep.jsonl")).isEqualTo(text(lines));
@@ -252,14 +251,20 @@ class SweepTest {
 
     @Test
     void anotherSweepIsNotGoneOnWith() throws Exception {
-        Path unfinished = Files.createDirectories(folder.resolve("a/unfinished"));
         sweep("b");
-        String design = file("b", "summary.json");
-        int from = design.indexOf('{', design.indexOf("\"sweep\""));
-        Files.writeString(unfinished.resolve("design.json"), object(design.substring(from)));
+        unfinished("a", "b");
         Ran ran = sweep("a", "--resume", "--set", "duration=1s");
         assertThat(ran.code()).isEqualTo(Exit.USAGE);
         assertThat(ran.err()).contains("is another one: anachron sweep");
+    }
+
+    /** The folder of a sweep that has just begun with the design of a finished one. */
+    private Path unfinished(String name, String finished) throws IOException {
+        Path unfinished = Files.createDirectories(folder.resolve(name).resolve("unfinished"));
+        String summary = file(finished, "summary.json");
+        int from = summary.indexOf('{', summary.indexOf("\"sweep\""));
+        Files.writeString(unfinished.resolve("design.json"), object(summary.substring(from)));
+        return unfinished;
     }
 
     /** The first JSON object of a text. */

@@ -91,7 +91,7 @@ class SiteTest {
                         "own.html",
                         "manual/index.html",
                         "site.json")
-                .hasSize(manual.size() + (ReportPage.runs() ? 16 : 11));
+                .hasSize(manual.size() + (ReportPage.runs() ? 17 : 12));
         for (String page : List.of("one/index.html", "one/catalogue.html")) {
             assertThat(Files.readString(folder.resolve(page)))
                     .contains("href=\"manual/index.html\"");
@@ -194,7 +194,7 @@ class SiteTest {
         Files.move(
                 site.resolve("manual/guide/notes.txt"),
                 Files.createDirectory(site.resolve("new.html")).resolve("notes.txt"));
-        assertRefused(site, "holds 'new.html', which is no part of a site");
+        assertRefused(site, "new.html has been changed");
 
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(home.resolve("thesis.tex"), "dear");

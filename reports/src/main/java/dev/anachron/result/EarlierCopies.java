@@ -1,0 +1,68 @@
+package dev.anachron.result;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Keeps scenarios and tables of a folder that was stored without checksums, since a user may have edited them. The copy of
+ * {@code scenario.yaml} is {@code scenario.earlier.yaml}, with a number if that name is taken.
+ */
+public final class EarlierCopies {
+    private static final Pattern COPY = Pattern.compile(".+\\.earlier(-\\d+)?\\.(yaml|csv)");
+    private static final Pattern EDITABLE = Pattern.compile("(.+)\\.(yaml|csv)");
+
+    private EarlierCopies() {}
+
+    /** The copies in a folder and in the folders of its variants. */
+    public static List<Path> in(Path folder) {
+        try (Stream<Path> all = Files.walk(folder, 2)) {
+            return all.filter(EarlierCopies::isCopy).sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of(); // they are only listed for a notice
+        }
+    }
+
+    static boolean isCopy(Path file) {
+        return COPY.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
+    /** Copies a scenario or table beside its successor, unless that has the same content. The successor need not exist. */
+    static void keep(Path earlier, Path successor, Path place) throws IOException {
+        if (!EDITABLE.matcher(String.valueOf(earlier.getFileName())).matches()
+                || !Files.isRegularFile(earlier)
+                || (Files.exists(successor) && content(earlier).equals(content(successor)))) {
+            return;
+        }
+        Path copy = place;
+        for (int number = 1; copy.equals(place) || Files.exists(copy); number++) {
+            copy = name(place, number);
+        }
+        Files.createDirectories(copy.resolveSibling(""));
+        Files.copy(earlier, copy);
+    }
+
+    /** Deletes the first copy of a file that has grown to the same content. */
+    static void dropIfEqual(Path file) throws IOException {
+        Path copy = name(file, 1);
+        if (Files.exists(copy) && Files.mismatch(copy, file) < 0) {
+            Files.delete(copy);
+        }
+    }
+
+    private static Path name(Path file, int number) {
+        return file.resolveSibling(EDITABLE.matcher(String.valueOf(file.getFileName()))
+                .replaceFirst("$1.earlier" + (number == 1 ? "" : "-" + number) + ".$2"));
+    }
+
+    /** The line that names the version is no difference. */
+    private static String content(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1)
+                .replaceFirst("^" + Pattern.quote(ResultFiles.WRITTEN_BY) + ".*\n", "");
+    }
+}

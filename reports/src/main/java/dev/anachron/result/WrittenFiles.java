@@ -1,0 +1,193 @@
+package dev.anachron.result;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+
+/**
+ * The files that Anachron wrote into a folder, with their checksums. They tell its own files from those that a user added or changed.
+ *
+ * <p>The list has a heading, and then a line for each file: its CRC-32, its size and its path. A CRC notices edits, and costs far less
+ * than writing the file.
+ */
+final class WrittenFiles {
+    static final String LIST = ".anachron-files";
+
+    /** The target after which files are named before they move to their place. */
+    static final String STAGED = "anachron";
+
+    private static final String HEADING = "Anachron's files of ";
+    private static final Pattern LINE = Pattern.compile("(\\p{XDigit}{8} \\d+|\\? \\?) (.+)");
+
+    /** The checksum of a file in a folder that was stored without checksums. */
+    private static final String UNKNOWN = "? ?";
+
+    /** Finds Anachron's files in a folder by their names, or refuses the folder. */
+    interface Names {
+        List<String> in(Path folder) throws IOException, CannotWriteException;
+    }
+
+    private final Path named;
+    private final String kind;
+
+    /** A file has two checksums while it is being replaced. */
+    private final SortedMap<String, SortedSet<String>> checksums = new TreeMap<>();
+
+    /** @param kind what the folder holds, such as {@code a result} */
+    WrittenFiles(Path named, String kind) {
+        this.named = named;
+        this.kind = kind.replaceAll("\\R", " ");
+    }
+
+    /** Reads a folder's list. If it has no checksums, the names decide. */
+    static WrittenFiles in(Path named, String kind, Names names)
+            throws IOException, CannotWriteException {
+        WrittenFiles written = new WrittenFiles(named, kind);
+        Leftovers.removeBeside(named.resolve(LIST));
+        Leftovers.removeBeside(named.resolve(STAGED));
+        List<String> lines = lines(named);
+        if (!hasChecksums(lines)) {
+            names.in(named).stream().filter(written::exists).forEach(written::addByName);
+            return written;
+        }
+        String other = lines.get(0).substring(HEADING.length());
+        if (!other.equals(written.kind)) {
+            throw new CannotWriteException(
+                    named + " holds " + other + ", not " + written.kind + "; choose another --out");
+        }
+        for (String line : lines) {
+            Matcher file = LINE.matcher(line);
+            if (file.matches()) {
+                written.add(file.group(2), file.group(1));
+            }
+        }
+        return written;
+    }
+
+    /** The lines of a folder's list if it has only names; otherwise none. */
+    static List<String> namesOnly(Path folder) throws IOException {
+        List<String> lines = lines(folder);
+        return hasChecksums(lines) ? List.of() : lines;
+    }
+
+    static boolean hasChecksums(Path folder) throws IOException {
+        return hasChecksums(lines(folder));
+    }
+
+    private static boolean hasChecksums(List<String> lines) {
+        return !lines.isEmpty() && lines.get(0).startsWith(HEADING);
+    }
+
+    private static List<String> lines(Path folder) throws IOException {
+        Path list = folder.resolve(LIST);
+        return Files.isRegularFile(list)
+                ? new String(Files.readAllBytes(list), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList()
+                : List.of();
+    }
+
+    Set<String> paths() {
+        return checksums.keySet();
+    }
+
+    boolean exists(String path) {
+        return Files.exists(named.resolve(path), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Whether only its name says that the file is Anachron's, so that an edit cannot be noticed. */
+    boolean isKnownByName(String path) {
+        return checksums.containsKey(path) && checksums.get(path).contains(UNKNOWN);
+    }
+
+    /** The rule of every folder: a file is replaced only if Anachron wrote it, it is unchanged, and the command does not read it. */
+    void checkReplaceable(String path) throws IOException, CannotWriteException {
+        Path file = named.resolve(path);
+        if (!exists(path)) {
+            return;
+        }
+        InputFiles.checkNotAmong(file);
+        WriteProtection.check(file);
+        Set<String> known = checksums.get(path);
+        if (known == null) {
+            throw refusal(file + " is in the way, and Anachron did not write it");
+        }
+        if (!isKnownByName(path)
+                && !(Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                        && known.contains(checksum(file)))) {
+            throw refusal(file + " has been changed since Anachron wrote it");
+        }
+    }
+
+    private static CannotWriteException refusal(String why) {
+        return new CannotWriteException(why + "; move or delete it, or choose another --out");
+    }
+
+    /** Records that this content is, or is about to be, at that path. */
+    void add(String path, Path content) throws IOException {
+        add(path, checksum(content));
+    }
+
+    void addByName(String path) {
+        if (!path.equals(LIST) && !path.endsWith("/")) {
+            add(path, UNKNOWN);
+        }
+    }
+
+    /** Takes over what another list knows of a file. */
+    void copy(String path, WrittenFiles other) {
+        remove(path);
+        other.checksums.getOrDefault(path, new TreeSet<>()).forEach(one -> add(path, one));
+    }
+
+    private void add(String path, String checksum) {
+        checksums.computeIfAbsent(path, any -> new TreeSet<>()).add(checksum);
+    }
+
+    void remove(String path) {
+        checksums.remove(path);
+    }
+
+    /** An empty list of the same kind. */
+    WrittenFiles forFolder(Path other) {
+        return new WrittenFiles(other, kind);
+    }
+
+    void store() throws IOException {
+        StringBuilder text = new StringBuilder(HEADING + kind + "\n");
+        checksums.forEach((path, all) ->
+                all.forEach(one -> text.append(one).append(' ').append(path).append('\n')));
+        Path list = named.resolve(LIST);
+        Files.move(
+                WholeFile.beside(list, Content.of(text.toString())),
+                list,
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static String checksum(Path file) throws IOException {
+        CRC32 crc = new CRC32();
+        long size = 0;
+        byte[] buffer = new byte[1 << 16];
+        try (InputStream in = Files.newInputStream(file)) {
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                crc.update(buffer, 0, read);
+                size += read;
+            }
+        }
+        return HexFormat.of().toHexDigits((int) crc.getValue()) + " " + size;
+    }
+}
