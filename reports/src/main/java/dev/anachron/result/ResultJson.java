@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.answer.CountedFailure;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.base.Digits;
 import dev.anachron.check.ClientMeasure;
@@ -29,6 +30,7 @@ import dev.anachron.report.RunSummary;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.WithstoodFaults;
 import dev.anachron.scenario.Drawn;
+import dev.anachron.spi.Spelling;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -69,7 +71,6 @@ public final class ResultJson {
                     JsonObject node = variant(judged, summary);
                     JsonObject shown = new JsonObject();
                     shown.put("about", Subjects.words(subject));
-                    shown.put("promise", promise(judged, subject));
                     shown.put("text", mark.text());
                     shown.put("brief", mark.brief());
                     shown.put("style", mark.style());
@@ -81,21 +82,27 @@ public final class ResultJson {
                     shown.put(
                             "size",
                             Digits.rounded(Findings.number(judged, subject), SHARE_DECIMALS));
+                    shown.set("failures", failures(judged, report, summary));
                     node.set("mark", shown);
                     return node;
                 })
                 .pretty();
     }
 
-    /** The promise that the question is about, or else the one that the variant's expectations name first. */
-    private static String promise(Judged judged, String subject) {
-        return Stream.concat(
-                        Stream.of(subject),
-                        judged.expectations().stream()
-                                .map(met -> met.expectation().subject()))
-                .filter(name -> Findings.named(judged, name).isPresent())
-                .findFirst()
-                .orElse("linearizable");
+    /** What a page needs to count failures over seeds. */
+    private static JsonObject failures(Judged judged, Report report, RunSummary summary) {
+        JsonObject node = new JsonObject().put("undisturbed", judged.undisturbed());
+        CountedFailure.asked(judged, report, summary).forEach(node.putArray("asked")::add);
+        CountedFailure.shown(judged, summary).forEach(node.putArray("shown")::add);
+        JsonObject all = node.putObject("all");
+        for (CountedFailure one : CountedFailure.all(judged, summary.subject())) {
+            all.putObject(one.name())
+                    .put("promise", one.promise())
+                    .put("noun", one.noun())
+                    .put("clause", one.clause())
+                    .put("state", Spelling.of(one.state()));
+        }
+        return node;
     }
 
     /** The text of {@code result.json} in UTF-8. */

@@ -10,6 +10,7 @@ import dev.anachron.load.Problem;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.SyllabusReader;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
@@ -26,6 +27,7 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.teach.course.Goal;
 import dev.anachron.teach.course.Solution;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -151,8 +153,14 @@ public final class Workbench {
     public String problems(Request request) {
         JsonArray problems = new JsonArray();
         try {
-            for (String notice :
-                    ScenarioLoader.load(request.source(), request.overrides()).notices()) {
+            List<String> notices = new ArrayList<>(
+                    ScenarioLoader.load(request.source(), request.overrides()).notices());
+            if (SweepSection.of(request.source()).isPresent()) {
+                notices.add("This page runs one seed and one setting, and ignores 'sweep'."
+                        + " For the whole experiment, save the text and run: anachron sweep "
+                        + Shell.quoted(request.name()));
+            }
+            for (String notice : notices) {
                 JsonObject one = problems.addObject();
                 one.put("line", 0);
                 one.put("column", 0);

@@ -1,0 +1,171 @@
+package dev.anachron.answer;
+
+import dev.anachron.check.Measure;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.words.MeasureWords;
+import dev.anachron.report.Failure;
+import dev.anachron.report.Findings;
+import dev.anachron.report.Harm;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Limits;
+import dev.anachron.report.LongestOutage;
+import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
+import dev.anachron.report.VariantSummary;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Expectation.Relation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A failure that a page can count over seeds, and whether one run had it.
+ *
+ * @param name is the same for each seed
+ * @param noun the thing that a run tests
+ * @param clause is said of a variant that has the failure: {@code has stale reads}
+ */
+public record CountedFailure(String name, String noun, String clause, State state) {
+    private static final String OUTAGE = "long-outage";
+
+    /** What one run says about a failure. */
+    public enum State {
+        FAILED,
+        KEPT,
+        UNTESTED,
+        UNDECIDED
+    }
+
+    /** The promise whose violation explains it. Failures with the same promise are not listed twice. */
+    public String promise() {
+        return MeasureWords.toldBy(name);
+    }
+
+    /** Each promise, each count of errors, a long outage, and the expected bound of a subject that is a cost. */
+    public static List<CountedFailure> all(Judged judged, String subject) {
+        List<CountedFailure> all = new ArrayList<>();
+        judged.findings().forEach(finding -> all.add(ofPromise(judged, finding)));
+        judged.measures().stream()
+                .filter(one -> MeasureWords.countsErrors(one.measure()))
+                .forEach(one -> all.add(ofErrors(judged, one)));
+        all.add(new CountedFailure(
+                OUTAGE,
+                "availability",
+                "has a long outage",
+                LongestOutage.isLong(judged) ? State.FAILED : absent(judged, true)));
+        ofCost(judged, subject).ifPresent(all::add);
+        return all;
+    }
+
+    /** The names of the failures that a variant's card shows, the main one first. */
+    public static List<String> shown(Judged judged, RunSummary summary) {
+        VariantSummary shown = summary.variant(judged);
+        return Stream.concat(
+                        Stream.of(shown.subject())
+                                .filter(subject -> shown.wrong())
+                                .map(subject -> nameIn(judged, subject)),
+                        ResultSentences.otherHarm(judged, shown).map(Harm::subject).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The names of the failures to count: the variant's own, and the one that the page is about. */
+    public static List<String> asked(Judged judged, Report report, RunSummary summary) {
+        String subject = summary.subject();
+        List<String> known =
+                all(judged, subject).stream().map(CountedFailure::name).toList();
+        List<String> names = new ArrayList<>(shown(judged, summary));
+        if (!summary.variant(judged).wrong()) {
+            names.add(
+                    known.contains(subject)
+                            ? subject
+                            : Failure.of(report)
+                                    .filter(failure -> failure.isCuredBy(judged))
+                                    .map(failure -> nameIn(failure.judged(), failure.broken()))
+                                    .orElse(subject));
+        }
+        names.retainAll(known);
+        if (names.isEmpty()) {
+            if (LongestOutage.isLong(judged)) {
+                names.add(OUTAGE);
+            }
+            names.add(summary.promise());
+        }
+        return names.stream().distinct().toList();
+    }
+
+    /** A promise can be broken without any of the errors that its measure counts. */
+    private static String nameIn(Judged judged, String subject) {
+        return ResultSentences.promise(judged, subject).map(Finding::checker).orElse(subject);
+    }
+
+    private static CountedFailure ofPromise(Judged judged, Finding finding) {
+        State state = switch (finding.status()) {
+            case INVALID -> State.FAILED;
+            case UNKNOWN -> State.UNDECIDED;
+            case VALID -> absent(judged, finding.verdict().tested());
+        };
+        return new CountedFailure(
+                finding.checker(), finding.checker(), "violates " + finding.checker(), state);
+    }
+
+    private static CountedFailure ofErrors(Judged judged, Measured errors) {
+        String name = errors.measure();
+        boolean tested = !Double.isNaN(errors.value())
+                && !errors.result().failures().areAll()
+                && Findings.named(judged, MeasureWords.promiseOf(name))
+                        .map(one ->
+                                one.status() != Status.VALID || one.verdict().tested())
+                        .orElse(true);
+        return new CountedFailure(
+                name,
+                MeasureWords.label(name),
+                "has " + MeasureWords.label(name),
+                Math.abs(errors.value()) > 0 ? State.FAILED : absent(judged, tested));
+    }
+
+    /** The worse side of an expected bound is the failure, whichever side the variant should be on. */
+    private static Optional<CountedFailure> ofCost(Judged judged, String subject) {
+        return judged.expectations().stream()
+                .filter(one -> one.expectation().subject().equals(subject)
+                        && one.expectation().demand().aboutNumber()
+                        && !MeasureWords.countsErrors(subject))
+                .findFirst()
+                .map(one -> ofBound(judged, one));
+    }
+
+    private static CountedFailure ofBound(Judged judged, Judged.Met expected) {
+        Expectation expectation = expected.expectation();
+        String name = expectation.subject();
+        String noun = MeasureWords.label(name);
+        double value = Findings.compared(judged, name);
+        String clause = "meets ‘" + expectation.text() + "’";
+        boolean failed = expected.met();
+        if (expectation.demand() instanceof Expectation.Compares limit
+                && limit.relation() != Relation.EQUAL) {
+            boolean lessIsWorse =
+                    Limits.measure(name).filter(Measure::moreIsBetter).isPresent();
+            boolean boundIsLow =
+                    limit.relation() == Relation.MORE || limit.relation() == Relation.AT_MOST;
+            Relation worse = lessIsWorse
+                    ? (boundIsLow ? Relation.AT_MOST : Relation.LESS)
+                    : (boundIsLow ? Relation.MORE : Relation.AT_LEAST);
+            clause = "has ‘" + noun + " " + worse.sign() + " "
+                    + expectation.written().bound() + "’";
+            failed = expected.met() == (worse == limit.relation());
+        }
+        State state = Double.isNaN(value) ? State.UNTESTED : failed ? State.FAILED : State.KEPT;
+        return new CountedFailure(name, noun, clause, state);
+    }
+
+    /** A run whose faults are known to have had no effect tests nothing. */
+    private static State absent(Judged judged, boolean tested) {
+        return tested && (!judged.undisturbed() || judged.vacuity().isEmpty())
+                ? State.KEPT
+                : State.UNTESTED;
+    }
+}
