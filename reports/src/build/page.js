@@ -178,10 +178,27 @@ var ExamQuestion;
 var Attempt;
 
 /**
+ * The failures that a run can have, with the names of those that its card shows, and of those to count.
+ *
+ * @typedef {{undisturbed: boolean, asked: !Array<string>, shown: !Array<string>,
+ *   all: !Object<string, {promise: string, noun: string, clause: string, state: string}>}}
+ */
+var RunFailures;
+
+/**
+ * Where an address leads. Names are empty, the moment is null and the step is -1 if it has none.
+ *
+ * @typedef {{anchor: string, nanos: ?number, step: number, part: string, isEdited: boolean}}
+ */
+var LinkedPlace;
+
+/** @typedef {{start: string, plans: !Array<!Plan>, borrowed: !Array<!TakenAction>, atNanos: number}} */
+var TakenStart;
+
+/**
  * A variant in result.json, as far as the page reads it.
  *
- * @typedef {{variant: string, verdicts: !Object<string, {verdict: string}>,
- *   mark: {about: string, promise: string, brief: string, otherHarm: boolean}}}
+ * @typedef {{name: string, mark: {about: string, brief: string, otherHarm: boolean, failures: !RunFailures}}}
  */
 var ResultVariant;
 

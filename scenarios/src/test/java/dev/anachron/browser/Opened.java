@@ -14,6 +14,10 @@ import java.util.List;
  * request to anywhere. {@link #close} finds there was nothing of the kind.
  */
 final class Opened implements AutoCloseable {
+    /** Whether the page shows all that its address and its reader asked for. */
+    static final String RESTED = "window.Anachron?.experiment && !Anachron.experiment.running"
+            + " && (Anachron.takenOver ? Anachron.takenOver.run?.isCurrent() : !Anachron.place.arriving)";
+
     private final BrowserContext context;
     private final Page page;
     private final List<String> troubles = new ArrayList<>();
@@ -72,6 +76,28 @@ final class Opened implements AutoCloseable {
     /** Waits until the player stands. */
     Opened ready() {
         page.locator("html[data-ready=true]").waitFor();
+        settle();
+        return this;
+    }
+
+    /** Waits until the page has run the latest change, or the latest action of a take-over. */
+    Opened rested() {
+        ready();
+        until(RESTED);
+        return this;
+    }
+
+    Opened reload() {
+        page.reload();
+        return rested();
+    }
+
+    /** Clicks the button or summary with this text, in the take-over if one is open. */
+    Opened click(String text) {
+        page.locator(page.locator(".takeover").count() > 0 ? ".takeover" : "body")
+                .locator(":is(button, summary):text-is('" + text + "'):visible")
+                .first()
+                .click();
         settle();
         return this;
     }

@@ -73,6 +73,53 @@ class ThreeBrowsersIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Sample.OneRowIn(3)
+    void theEditorKeepsItsText(WebDriver.Browser kind) throws Exception {
+        try (WebDriver browser = WebDriver.start(kind, folder)) {
+            browser.open(folder.resolve("run/report.html"));
+            take(browser, "Change it; Edit the scenario");
+            browser.type("//textarea", "# mine\n");
+            take(browser, "Run");
+            browser.type("//textarea", "mistake: [");
+            for (String route : List.of(
+                    "reload",
+                    "Take over; reload; ‹ Back",
+                    "Take over; back",
+                    "Take over; Whole report; Undo",
+                    "As it was; reload; Undo",
+                    "As it was; back")) {
+                take(browser, route);
+                assertThat(browser.value("document.querySelector('textarea').value"))
+                        .as(route)
+                        .contains("# mine", "mistake: [");
+                assertThat(browser.value("Anachron.experiment.yaml"))
+                        .as(route)
+                        .contains("# mine")
+                        .doesNotContain("mistake: [");
+            }
+        }
+    }
+
+    private static void take(WebDriver browser, String route) throws Exception {
+        for (String step : route.split("; ", -1)) {
+            browser.until(Opened.RESTED);
+            switch (step) {
+                case "reload" -> browser.reload();
+                case "back" -> {
+                    browser.value(
+                            "addEventListener('hashchange', () => { window.arrived = true; }), window.arrived = false");
+                    browser.back();
+                    browser.until("window.arrived !== false");
+                }
+                case "Take over" -> browser.click(TAKE_OVER);
+                default -> browser.click("//*[self::button or self::summary][. = '" + step + "']");
+            }
+        }
+        browser.until(Opened.RESTED);
+    }
+
     private static void turnsAKnob(WebDriver browser) throws Exception {
         browser.until(SETTLED.formatted(0));
         browser.click("//summary[. = 'Change it']");

@@ -103,6 +103,19 @@ final class WebDriver implements AutoCloseable {
         post("/url", Map.of("url", page.toUri().toString()));
     }
 
+    void reload() throws Exception {
+        post("/refresh", Map.of());
+    }
+
+    void back() throws Exception {
+        post("/back", Map.of());
+    }
+
+    /** Types at the end of a field. */
+    void type(String xpath, String text) throws Exception {
+        post(element(xpath) + "/value", Map.of("text", text));
+    }
+
     /** Opens a page in a frame of this size, to which all further commands go. */
     void openFramed(Path page, int width, int height) throws Exception {
         post("/window/rect", Map.of("width", width + 200, "height", height + 200));

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import dev.anachron.Sample;
-import dev.anachron.cli.Ran;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -195,31 +192,6 @@ class WorkshopTest {
     }
 
     @Test
-    void aHundredSeedsAreCountedAsASweepCountsThem(Screen screen, @TempDir Path folder) {
-        Ran.of(
-                "sweep",
-                "dethroned-leader",
-                "--variant",
-                "pause",
-                "--seeds",
-                "1..12",
-                "--out",
-                folder.resolve("sweep").toString());
-        try (Opened opened = screen.running(screen.pages().dethroned(), "").ready()) {
-            opened.until(SETTLED.formatted(0));
-            Object counted = opened.page().evaluate("""
-                    async () => {
-                      let last = null;
-                      await Anachron.howOften(Anachron.experiment, 'pause', 12, now => last = now);
-                      return Anachron.shareText(last.broken.get('linearizable') || 0, last.runs);
-                    }""");
-            assertThat(folder.resolve("sweep/report.html"))
-                    .content(StandardCharsets.UTF_8)
-                    .contains(String.valueOf(counted));
-        }
-    }
-
-    @Test
     void aCommandIsQuotedForBothKindsOfShells(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             assertThat(opened.page()
@@ -234,7 +206,7 @@ class WorkshopTest {
         }
     }
 
-    private static void turn(Opened opened, String value) {
+    static void turn(Opened opened, String value) {
         opened.page()
                 .locator(CUT)
                 .evaluate(

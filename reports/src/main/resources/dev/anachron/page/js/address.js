@@ -6,8 +6,9 @@ const listeners = new Set();
 let known = location.hash;
 
 function arrive() {
-  known = location.hash;
-  Array.from(listeners).forEach(listener => listener(known));
+  const fragment = location.hash;
+  known = fragment;
+  Array.from(listeners).forEach(listener => listener(fragment));
 }
 
 addEventListener('hashchange', arrive);
@@ -34,6 +35,11 @@ export const address = {
     }
   },
 
+  /** @param {!Object<string, ?>} notes are added to those of this entry */
+  note(notes) {
+    address.replace(known, notes);
+  },
+
   /**
    * Adds an entry, so that the browser's Back returns to this one.
    *
@@ -43,6 +49,17 @@ export const address = {
   push(fragment, notes = {}) {
     history.pushState({ ...address.notes(), ...notes }, '', fragment || location.href.split('#')[0]);
     known = location.hash;
+  },
+
+  /**
+   * Adds an entry, and lets the page follow it as if the reader had gone there.
+   *
+   * @param {string} fragment
+   * @param {!Object<string, ?>} notes
+   */
+  go(fragment, notes) {
+    address.push(fragment, notes);
+    arrive();
   },
 
   /**
@@ -58,6 +75,9 @@ export const address = {
 
   /** @return {string} the whole address */
   link: () => location.href,
+
+  /** @return {string} */
+  path: () => location.pathname,
 
   /** @return {string} the name of this page's file */
   file: () => location.pathname.split('/').pop(),

@@ -88,12 +88,14 @@ export function addEditor(box, experiment) {
   area.spellcheck = false;
   area.wrap = 'off';
   area.setAttribute('aria-label', 'The scenario, as YAML');
-  area.value = experiment.yaml;
+  area.value = experiment.text();
   const problems = make(make(details, 'div'), 'ul', 'problems');
   problems.parentElement.setAttribute('role', 'status');
   const tools = make(details, 'div', 'tools');
   const run = press(tools, 'Run', () => {
     if (!run.disabled) {
+      check();
+      started = true;
       experiment.edit(area.value);
     }
   });
@@ -101,11 +103,16 @@ export function addEditor(box, experiment) {
   press(tools, 'Save', () => {
     saveFile(area.value, experiment.original.file);
   }).title = 'Save it as ' + experiment.original.file + ', for the command line';
-  make(tools, 'span', 'note', 'Ctrl Enter runs it. Nothing leaves this page.');
+  const sign = make(tools, 'span', 'note');
+  sign.setAttribute('role', 'status');
+  const answer = make(details, 'p', 'ran');
   const changes = make(details, 'pre', 'changed scroll');
   changes.tabIndex = 0;
   let timer = null;
   let asked = 0;
+  /** Whether the reader has pressed Run since the text last changed. */
+  let started = false;
+  let wasRunning = false;
 
   function number() {
     numbers.textContent = area.value.split('\n').map((unused, i) => i + 1).join('\n');
@@ -139,8 +146,9 @@ export function addEditor(box, experiment) {
 
   function check() {
     const mine = ++asked;
+    clearTimeout(timer);
     compare();
-    const request = Object.assign({}, experiment.original, { yaml: area.value, variants: [] });
+    const request = Object.assign({}, experiment.original, { name: experiment.original.file, yaml: area.value, variants: [] });
     simulator.problems(request).then(found => {
       if (mine === asked) {
         show(found);
@@ -148,9 +156,29 @@ export function addEditor(box, experiment) {
     }, () => { /* a newer text took its place */ });
   }
 
+  /** The report may be out of sight, so its answer is repeated below the button. */
+  function tell() {
+    const done = started && !experiment.running;
+    const ran = done && experiment.problem === '';
+    sign.textContent = experiment.text() !== experiment.yaml ? 'This text has not run yet. Ctrl Enter runs it.'
+      : !started ? 'Ctrl Enter runs it. Nothing leaves this page.'
+        : !done ? 'Running …' : ran ? '✓ Done. The page shows this run.' : '✕ It did not run.';
+    answer.hidden = !done || Boolean(experiment.original.exercises) && ran;
+    answer.textContent = ran ? document.querySelector('header.answer .lead')?.textContent ?? '' : experiment.problem;
+    if (done && wasRunning && details.contains(document.activeElement)) {
+      (answer.hidden ? tools : answer).scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    }
+    wasRunning = experiment.running;
+  }
+
   area.addEventListener('scroll', () => { numbers.scrollTop = area.scrollTop; });
   area.addEventListener('input', () => {
     number();
+    // The problems were those of the text before.
+    asked += 1;
+    run.disabled = false;
+    started = false;
+    experiment.type(area.value);
     clearTimeout(timer);
     timer = setTimeout(check, REST);
   });
@@ -158,19 +186,24 @@ export function addEditor(box, experiment) {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
       run.click();
+    } else if (event.key === 'z' && (event.ctrlKey || event.metaKey) && experiment.canUndo()) {
+      event.preventDefault();
+      experiment.undo();
     }
   });
-  let last = experiment.yaml;
+  let last = area.value;
   compare();
   experiment.on(() => {
-    if (experiment.yaml !== last) {
-      last = experiment.yaml;
-      if (area.value !== last) {
-        area.value = last;
-        check();
-      }
-      compare();
+    const text = experiment.text();
+    // A text area has its own line ends, so its value may differ from the text that it was given.
+    if (text !== last && text !== area.value) {
+      area.value = text;
+      details.open = details.open || text !== experiment.yaml;
+      started = false;
+      check();
     }
+    last = text;
+    tell();
   });
   return details;
 }

@@ -1,4 +1,5 @@
 // One run in someone else's page: only the cluster and its player. The address is #embed, or #embed=VARIANT@2.5s.
+import { address } from './address.js';
 import { clusterView } from './cluster.js';
 import { make, patch } from './elements.js';
 import { Film } from './film.js';
@@ -8,8 +9,8 @@ import { TakeOverPlayer } from './takeover-player.js';
 
 /** @param {!Array<!Film>} films */
 export function embed(films) {
-  const address = /^#embed(?:=([^@]*))?(?:@(\d+(?:\.\d+)?)s)?$/.exec(location.hash.replace('%40', '@'));
-  const film = address && films.find(one => !address[1] || encodeURIComponent(one.variant) === address[1]);
+  const linked = /^#embed(?:=([^@]*))?(?:@(\d+(?:\.\d+)?)s)?$/.exec(address.fragment().replace('%40', '@'));
+  const film = linked && films.find(one => !linked[1] || encodeURIComponent(one.variant) === linked[1]);
   const root = make(/** @type {!Element} */ (document.body), 'div', 'walkthrough embedded');
   root.setAttribute('role', 'main');
   if (!film) {
@@ -31,5 +32,5 @@ export function embed(films) {
   });
   new ResizeObserver(() => stage.changed()).observe(box);
   stage.speed = 0.03;
-  go(Number(address[2] ?? 0) * 1e9);
+  go(Number(linked[2] ?? 0) * 1e9);
 }

@@ -1,5 +1,8 @@
 // What this page shows, and what becomes of it when something is changed.
-import { experimentFragment, offeredKnobs, readLink } from './link.js';
+import { address } from './address.js';
+import { Draft } from './draft.js';
+import { experimentFragment, offeredKnobs, readLink, seedIn } from './link.js';
+import { place } from './place.js';
 import { redraw, redrawVariant } from './redraw.js';
 import { session } from './session.js';
 import { simulator } from './simulator.js';
@@ -51,6 +54,11 @@ class Experiment {
     /** Whether all changes came with a link, and none from the reader. */
     this.borrowed = false;
     this.fragment = '';
+    /** Ends when the fragment has the latest change. */
+    this.packing = Promise.resolve();
+    this.draft = new Draft();
+    /** Tells a link that waits for its run whether that is shown, or the reader has changed something first. */
+    this.arrived = (/** boolean */ isShown) => {};
     this.cancel = new AbortController();
   }
 
@@ -68,6 +76,17 @@ class Experiment {
 
   isOriginal() {
     return !this.isEdited() && this.turned.size === 0 && this.seed === this.original.seed;
+  }
+
+  /** The text of the editor, which may not have run. */
+  text() {
+    return this.draft.text ?? this.yaml;
+  }
+
+  type(text) {
+    this.draft.text = text;
+    this.draft.keep(this.yaml);
+    this.tell();
   }
 
   valueOfKnob(knob) {
@@ -102,13 +121,13 @@ class Experiment {
     } else {
       this.turned.set(knob.path, value);
     }
-    this.changed();
+    this.changedByReader();
   }
 
   reseed(seed) {
     this.refused = [];
     this.seed = seed;
-    this.changed();
+    this.changedByReader();
   }
 
   /** Another scenario, with its own knobs, and its own seed if it names another one. */
@@ -118,11 +137,42 @@ class Experiment {
     this.seed = seedIn(yaml) === seedIn(this.yaml) ? this.seed : seedIn(yaml);
     this.yaml = yaml;
     this.turned = new Map();
-    this.changed();
+    this.linked = null;
+    this.draft.text = this.draft.text === null ? null : yaml;
+    this.draft.keep(yaml);
+    this.changedByReader();
   }
 
-  /** Another scenario that needs no further changes. */
-  replace(yaml) {
+  /**
+   * Leaves the reader's work in an entry of the history, to which Undo and the browser's Back return.
+   *
+   * @param {string} fragment leads to that work
+   */
+  startAfresh(fragment) {
+    const undo = { fragment, draft: address.notes()['draft'] ?? this.draft.name };
+    this.draft = new Draft();
+    address.push(fragment, { 'undo': undo, 'draft': this.draft.name });
+    place.unsettle();
+  }
+
+  canUndo() {
+    return Boolean(address.notes()['undo']) && this.draft.text === null;
+  }
+
+  undo() {
+    const { fragment, draft } = address.notes()['undo'];
+    place.write();
+    address.go(fragment, { 'undo': null, 'draft': draft });
+  }
+
+  /**
+   * Another scenario that needs no further changes.
+   *
+   * @param {string} yaml
+   * @param {string} before the fragment of the report that it replaces
+   */
+  replace(yaml, before) {
+    this.startAfresh(before);
     this.complete = true;
     this.seed = seedIn(yaml);
     this.edit(yaml);
@@ -138,33 +188,46 @@ class Experiment {
     this.tell();
   }
 
-  /** Does what an address says, as far as this page offers it. */
-  follow(hash) {
-    return readLink(hash).then(link => {
-      if (link === null) {
-        this.tell();
-        return;
-      }
-      const yaml = link.yaml === null ? this.original.yaml : link.yaml;
-      const same = yaml === this.original.yaml;
-      this.refused = link.refused;
-      this.complete = link.complete && !same;
-      this.knobs = same ? this.original.knobs : [];
-      this.known = same ? yaml : '';
-      this.linked = same ? null : link.sets;
-      this.turned = same ? offeredKnobs(link.sets, this.knobs, link.refused) : new Map();
-      this.yaml = yaml;
-      this.seed = link.seed || (same ? this.original.seed : seedIn(yaml));
-      this.borrowed = true;
-      if (this.isOriginal() && this.wanted === 0) {
-        this.tell();
-      } else {
-        this.changed();
-      }
+  /**
+   * Does what an address says, as far as this page offers it.
+   *
+   * @param {string} fragment
+   * @return {!Promise<boolean>} whether its run is shown, and no other change came first
+   */
+  follow(fragment) {
+    this.arrived(false);
+    return new Promise(arrived => {
+      this.arrived = arrived;
+      readLink(fragment).then(link => this.arrived === arrived && this.take(link));
     });
   }
 
+  take(link) {
+    const yaml = link.yaml === null ? this.original.yaml : link.yaml;
+    const before = JSON.stringify(this.request());
+    const same = yaml === this.original.yaml;
+    if (same || yaml !== this.known) {
+      this.knobs = same ? this.original.knobs : [];
+      this.known = same ? yaml : '';
+    }
+    this.refused = link.refused;
+    this.complete = link.complete && !same;
+    this.linked = yaml === this.known ? null : link.sets;
+    this.turned = yaml === this.known ? offeredKnobs(link.sets, this.knobs, link.refused) : new Map();
+    this.yaml = yaml;
+    this.seed = link.seed || (same ? this.original.seed : seedIn(yaml));
+    this.draft = Draft.open(yaml);
+    if (JSON.stringify(this.request()) !== before) {
+      this.borrowed = true;
+      this.changed();
+    } else if (!this.running) {
+      this.rested();
+    }
+  }
+
   reset() {
+    place.write();
+    this.startAfresh(place.fragment());
     this.complete = false;
     this.yaml = this.original.yaml;
     this.knobs = this.original.knobs;
@@ -172,6 +235,12 @@ class Experiment {
     this.seed = this.original.seed;
     this.turned = new Map();
     this.refused = [];
+    this.draft.keep(this.yaml);
+    this.changedByReader();
+  }
+
+  changedByReader() {
+    this.arrived(false);
     this.changed();
   }
 
@@ -183,14 +252,23 @@ class Experiment {
       const call = this.call;
       setTimeout(() => { call.abort(); }, GRACE);
     }
-    experimentFragment(this).then(text => {
+    // While a slider moves, only its first place is written at once.
+    const write = this.running ? place.writeSoon : place.write;
+    this.packing = experimentFragment(this).then(text => {
       if (number === this.wanted) {
         this.fragment = text;
-        session.stage.changed();
+        write();
       }
     });
     this.tell();
     this.run();
+  }
+
+  /** The latest change is shown. */
+  rested() {
+    const arrived = this.arrived;
+    this.tell();
+    this.packing.then(() => arrived(true));
   }
 
   /** The knobs of an edited scenario, turned as a link says. */
@@ -256,15 +334,10 @@ class Experiment {
       if (this.shown !== this.wanted) {
         this.run();
       } else {
-        this.tell();
+        this.rested();
       }
     });
   }
-}
-
-/** The seed that a scenario's text names; 1 without one. */
-function seedIn(yaml) {
-  return (/^seed: *(\d{1,18})\s*(?:#.*)?$/m.exec(yaml) || ['', '1'])[1];
 }
 
 function rest() {

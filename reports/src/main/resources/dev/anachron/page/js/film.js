@@ -120,6 +120,13 @@ export class Film {
     return lastNotAbove(this.events.at, nanos);
   }
 
+  /** @return {number} the step of the story that a moment alone stands for: the first of the latest ones; -1 before the story */
+  stepAt(/** number */ nanos) {
+    // A link rounds its moment to microseconds.
+    const latest = this.story.filter(one => one.atNanos <= nanos + 500).pop();
+    return this.story.findIndex(one => one.atNanos === latest?.atNanos);
+  }
+
   /** Where a window is in which nothing is left out; null between them. */
   windowAt(nanos) {
     return this.windows.find(one => nanos >= one.fromNanos && nanos <= one.toNanos) || null;

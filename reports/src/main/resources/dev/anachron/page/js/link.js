@@ -2,7 +2,8 @@
 import { decodeBase64 } from './film.js';
 
 const LONGEST = 100000;
-const MOMENT = /^[\w-]+(?:@|%40)\d+(?:\.\d+)?s$/;
+/** The variant, its moment and its step, as in {@code variant-1@2.196114s/9}. Changes follow, each after an &. */
+const PLACE = /^(?:(variant-\d+)|([^@&]+)@(\d+(?:\.\d+)?)s(?:\/(\d+))?)?$/;
 
 function base64(bytes) {
   let text = '';
@@ -37,10 +38,16 @@ export function unpacked(text) {
   return read('');
 }
 
+/** The seed that a scenario's text names; 1 without one. */
+export function seedIn(yaml) {
+  return (/^seed: *(\d{1,18})\s*(?:#.*)?$/m.exec(yaml) || ['', '1'])[1];
+}
+
 /** What is behind the moment in the address: {@code &seed=9&set=faults.1.for%3D2s}; a promise. */
 export function experimentFragment(experiment) {
   const parts = [];
-  if (experiment.seed !== experiment.original.seed) {
+  // A link without a seed has that of its text.
+  if (experiment.seed !== (experiment.isEdited() ? seedIn(experiment.yaml) : experiment.original.seed)) {
     parts.push('seed=' + experiment.seed);
   }
   if (experiment.complete && experiment.original.sets.length > 0) {
@@ -66,18 +73,34 @@ function decoded(text) {
   }
 }
 
+/** @return {{head: ?Array<string>, parts: !Array<string>}} the head is null if the fragment is not about a run */
+function split(/** string */ fragment) {
+  const [first, ...parts] = fragment.slice(1).split('&');
+  const head = PLACE.exec(decoded(first));
+  return { head, parts: head ? parts : [] };
+}
+
 /**
- * Reads an address: a promise of {yaml, seed, sets, refused}, where refused tells in words what it says and this page
- * does not do; of null when it names no moment, but a part of the page.
+ * Reads where an address leads. A bare name is that of a part of the page.
+ *
+ * @param {string} fragment
+ * @return {!LinkedPlace}
  */
-export function readLink(hash) {
+export function readPlace(fragment) {
+  const { head, parts } = split(fragment);
+  const part = head ? parts.find(one => one.startsWith('part='))?.slice('part='.length) ?? '' : fragment.slice(1);
+  return { anchor: head?.[1] ?? head?.[2] ?? '', nanos: head?.[3] ? Math.round(Number(head[3]) * 1e9) : null, step: Number(head?.[4] ?? 0) - 1,
+    part: document.getElementById(decoded(part))?.id ?? '', isEdited: parts.some(one => one.startsWith('yaml=')) };
+}
+
+/**
+ * Reads the changes in an address: a promise of {yaml, seed, sets, refused}, where refused tells in words what it says
+ * and this page does not do.
+ */
+export function readLink(fragment) {
   const found = { yaml: null, seed: null, complete: false, sets: [], refused: [] };
-  const parts = hash.slice(1).split('&');
-  if (!MOMENT.test(parts[0]) && (parts[0] !== '' || parts.length < 2)) {
-    return Promise.resolve(null);
-  }
   let yaml = Promise.resolve(null);
-  parts.slice(1).forEach(part => {
+  split(fragment).parts.forEach(part => {
     const sign = part.indexOf('=');
     const key = part.slice(0, sign);
     const value = part.slice(sign + 1);
@@ -95,7 +118,7 @@ export function readLink(hash) {
           + (failure instanceof RangeError ? ': ' + failure.message : ''));
         return null;
       });
-    } else {
+    } else if (key !== 'part') {
       found.refused.push(quoted(decoded(part)) + ' is unknown');
     }
   });

@@ -1,4 +1,6 @@
 // The entry of every page but those of the manual.
+import { address } from './address.js';
+import { followAddress } from './arrival.js';
 import { startCatalogue } from './catalogue.js';
 import { clusterView } from './cluster.js';
 import { embed } from './embed.js';
@@ -7,7 +9,7 @@ import { openExperiment } from './experiment.js';
 import { filmTexts, momentText, readFilms } from './film.js';
 import { interiorOf } from './interior.js';
 import { openScript } from './lesson.js';
-import { howOften, shareText } from './outcomes.js';
+import { place } from './place.js';
 import { resultsText } from './progress.js';
 import { questions } from './questions.js';
 import { session } from './session.js';
@@ -20,8 +22,8 @@ import { revealPlayer } from './transport.js';
 import { addWorkshop } from './workshop.js';
 
 // Tests in a browser reach the page through this object; no module does.
-window['Anachron'] = Object.assign(session, { Stage, addStory, clusterView, filmTexts, forWindows, howOften, interiorOf, momentText, questions,
-  readFilms, resultsText, revealPlayer, shareText, startPage, stopPage });
+window['Anachron'] = Object.assign(session, { Stage, addStory, clusterView, filmTexts, forWindows, interiorOf, momentText, place, questions,
+  readFilms, resultsText, revealPlayer, startPage, stopPage });
 
 if (document.querySelector('main.site')) {
   startCatalogue();
@@ -34,7 +36,7 @@ readFilms(filmTexts()).then(films => {
     document.documentElement.dataset.ready = 'true';
   } else if (films.length === 0) {
     document.documentElement.classList.remove('covered');
-  } else if (location.hash.startsWith('#embed')) {
+  } else if (address.fragment().startsWith('#embed')) {
     embed(films);
   } else {
     startPage(films);
@@ -45,6 +47,7 @@ readFilms(filmTexts()).then(films => {
         addExercises(experiment);
       }
       offerTakeOver();
+      followAddress();
     });
   }
   return null;

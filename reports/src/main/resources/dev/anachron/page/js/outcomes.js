@@ -1,4 +1,4 @@
-// What comes out for other values and other seeds, as the variants' marks say it.
+// What comes out for other values, as the variants' marks say it.
 import { simulator } from './simulator.js';
 
 /** After some runs that take this long, or one that takes far longer, a strip stays as it is. */
@@ -43,13 +43,12 @@ export function whenIdle() {
 }
 
 /** Calls for each, one after the other, while the reader looks; ends when the signal says so. */
-function inTurn(items, signal, act) {
+export function inTurn(items, signal, act) {
   return items.reduce((before, item) => before.then(whenIdle).then(() => signal.aborted ? null : act(item)), Promise.resolve());
 }
 
 /** Runs one variant for every value of each knob, and calls back with what came out for the subject, if one is given. */
-export function survey(experiment, variant, subject, tell) {
-  const signal = experiment.cancel.signal;
+export function survey(experiment, variant, subject, signal, tell) {
   let slow = 0; // the first run starts the simulator, which takes its time
   const jobs = [];
   experiment.knobs.forEach(knob => {
@@ -104,30 +103,4 @@ export function shareText(count, of) {
   const share = confidenceInterval(count, of);
   return count + ' of ' + of + ': ' + percent(share.value) + ' (' + percent(share.low) + ' to '
     + percent(share.high) + ')';
-}
-
-/**
- * Runs a variant with the seeds from 1 on, as a sweep does, and counts which promises break.
- *
- * @param tell is called after each seed with {runs, broken: Map from promise to count, asked}
- */
-export function howOften(experiment, variant, seeds, tell) {
-  const signal = experiment.cancel.signal;
-  const counted = { runs: 0, broken: new Map(), asked: 'linearizable' };
-  const numbers = Array.from({ length: seeds }, (unused, i) => i + 1);
-  return inTurn(numbers, signal, seed => {
-    const request = experiment.request([variant]);
-    request.seed = String(seed);
-    return simulator.result(request, signal).then(result => {
-      const verdicts = result.variants[0].verdicts;
-      counted.asked = counted.runs === 0 ? result.variants[0].mark.promise : counted.asked;
-      counted.runs += 1;
-      Object.keys(verdicts).forEach(promise => {
-        if (verdicts[promise].verdict === 'invalid') {
-          counted.broken.set(promise, (counted.broken.get(promise) || 0) + 1);
-        }
-      });
-      tell(counted);
-    });
-  });
 }

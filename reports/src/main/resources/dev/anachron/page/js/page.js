@@ -1,6 +1,12 @@
 // These helpers only add comfort: the page says everything without them.
+import { address } from './address.js';
+import { readPlace } from './link.js';
+import { place } from './place.js';
 import { session } from './session.js';
 import { forWindows } from './shell.js';
+
+const COPIED = 'Copied';
+const COPIED_MILLIS = 1500;
 
 /** Copies a text into the clipboard. A page opened as a file may lack the newer interface. */
 export function copyText(source, button) {
@@ -9,7 +15,13 @@ export function copyText(source, button) {
   const selection = getSelection();
   selection.removeAllRanges();
   selection.addRange(range);
-  const done = () => { button.textContent = 'Copied'; };
+  const done = () => {
+    const label = button.textContent;
+    if (label !== COPIED) {
+      button.textContent = COPIED;
+      setTimeout(() => { button.textContent = label; }, COPIED_MILLIS);
+    }
+  };
   const plainly = () => {
     if (document.execCommand('copy')) {
       done();
@@ -24,16 +36,17 @@ export function copyText(source, button) {
 
 /** Copies the address of the moment that is shown. */
 export function shareLink(button) {
-  const text = button.textContent;
-  if (!session.takenOver) {
-    session.stage.write();
-  }
-  const address = document.createElement('span');
-  address.textContent = location.href;
-  button.after(address);
-  copyText(address, button);
-  address.remove();
-  setTimeout(() => { button.textContent = text; }, 1500);
+  // An edited scenario is packed first.
+  Promise.resolve(session.experiment?.packing).then(() => {
+    if (!session.takenOver) {
+      place.writeMoment();
+    }
+    const link = document.createElement('span');
+    link.textContent = address.link();
+    button.after(link);
+    copyText(link, button);
+    link.remove();
+  });
 }
 
 function copies(signal) {
@@ -64,7 +77,6 @@ function translates(signal) {
     const isOther = code.textContent === plain;
     code.textContent = isOther ? other : plain;
     button.setAttribute('aria-pressed', String(isOther));
-    copy.textContent = 'Copy';
   });
   copy.after(button);
   atEnd(signal, () => {
@@ -161,7 +173,7 @@ export function chooseVariant(anchor) {
  */
 export function firstVariant() {
   const variants = Array.from(document.querySelectorAll('.variant'));
-  return variants.find(one => '#' + one.id === location.hash)
+  return variants.find(one => one.id === readPlace(address.fragment()).anchor)
     || document.querySelector('.variant.shown');
 }
 
@@ -188,7 +200,7 @@ function unfold(element) {
 
 /** Leads to the part that the address names, if a fold hides it. */
 export function landInFold() {
-  const target = document.getElementById(location.hash.slice(1));
+  const target = document.getElementById(address.fragment().slice(1));
   if (target && target.matches('details *, :has(> details:only-child)')) {
     land(target);
   }
@@ -220,6 +232,11 @@ export function land(element) {
 
 let landed = new AbortController();
 
+/** Whether the reader has left the page where it last landed. */
+export function isLanding() {
+  return !landed.signal.aborted;
+}
+
 /** Chooses a variant, and lets its story begin. */
 function turnTo(anchor) {
   const stage = session.stage;
@@ -234,36 +251,29 @@ function turnTo(anchor) {
 
 /** A link within the page leads to its section. A card only changes the picture above it, so the page stays. */
 function lands(signal) {
-  const go = (target, place) => {
-    if (target.matches('.variant')) {
-      turnTo(target.id);
-    }
-    if (place) {
-      land(place);
-    }
-  };
   document.addEventListener('click', event => {
     const link = event.target.closest('a[href^="#"]');
     const target = link && document.getElementById(link.hash.slice(1));
     if (target && !event.defaultPrevented) {
       event.preventDefault();
-      history.pushState(null, '', link.hash);
-      const place = link.matches('.watch, .skip') && target.querySelector('.tale') || target;
-      go(target, link.closest('.remedies') ? null : place);
+      place.visit(target.id, () => target.matches('.variant') && turnTo(target.id));
+      const goal = link.matches('.watch, .skip') && target.querySelector('.tale') || target;
+      if (!link.closest('.remedies')) {
+        land(goal);
+      }
       if (link.matches('.watch, .skip')) {
-        place.setAttribute('tabindex', '-1');
-        place.focus({ preventScroll: true });
+        goal.setAttribute('tabindex', '-1');
+        goal.focus({ preventScroll: true });
       }
     }
   }, { signal });
-  addEventListener('hashchange', () => {
-    const target = document.getElementById(location.hash.slice(1));
-    if (target && target.matches('.variant')) {
-      go(target, target);
-    } else {
+  // With a player, arrival.js follows the address.
+  address.onChange(() => {
+    if (!session.stage) {
+      oneAtATime(signal);
       landInFold();
     }
-  }, { signal });
+  }, signal);
 }
 
 /** Adds the controls that work without a player. */

@@ -2,7 +2,8 @@
 import { Stage } from './stage.js';
 
 /**
- * @typedef {{running: boolean, fragment: string, follow: function(string), suspend: function(), resume: function(),
+ * @typedef {{running: boolean, fragment: string, packing: !Promise<?>, draft: {name: string},
+ *   isOriginal: function(): boolean, follow: function(string): !Promise<boolean>, suspend: function(), resume: function(),
  *   original: {yaml: string, challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)},
  *   request: function(): {yaml: string, sets: !Array<string>, seed: (string|undefined)}}}
  */

@@ -125,11 +125,13 @@ export class Stage {
     this.closeTo(Math.min(nanos, ...times), Math.max(nanos, ...times));
   }
 
-  /** Goes to the beginning of a film's story. */
+  /** Goes to the beginning of a film's story, or of a film without one. */
   openAtStory(/** !Film */ film) {
     this.film = film;
     if (film.tell) {
       film.tell(0, false);
+    } else if (film.story.length === 0) {
+      this.go(0, { film, selection: null });
     } else {
       this.showStoryNear(film, film.story[0].atNanos);
       this.go(film.story[0].atNanos, { film });

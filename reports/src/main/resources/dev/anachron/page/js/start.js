@@ -1,12 +1,16 @@
 // Starts and stops the player of a report, which can begin again with other films.
+import { address } from './address.js';
+import { openAddress } from './arrival.js';
 import { linkCharts } from './charts.js';
 import { Film } from './film.js';
 import { offerLesson } from './lesson.js';
-import { atEnd, chooseVariant, firstVariant, furnish, landInFold } from './page.js';
+import { readPlace } from './link.js';
+import { atEnd, chooseVariant, firstVariant, furnish, isLanding, landInFold } from './page.js';
+import { place } from './place.js';
 import { session } from './session.js';
 import { Stage } from './stage.js';
 import { addStory } from './tale.js';
-import { addPlayer, openAddress, revealPlayer } from './transport.js';
+import { addPlayer, revealPlayer } from './transport.js';
 import { IS_EMPTY, VIEWS } from './views.js';
 
 /** Aborting this controller ends everything that the page has started. */
@@ -93,7 +97,7 @@ function unroll(paints, stage, signal) {
       return;
     }
     document.documentElement.dataset.unrolled = 'true';
-    if (session.linked && stage.at === shown) {
+    if (session.linked && stage.at === shown && isLanding()) {
       revealPlayer(stage.film);
     }
   };
@@ -199,7 +203,7 @@ function follow(stage, signal) {
  */
 function firstFilm(films) {
   const section = firstVariant();
-  const asks = document.documentElement.dataset.lesson === 'true' || location.hash === '#predict';
+  const asks = document.documentElement.dataset.lesson === 'true' || address.fragment() === '#predict';
   return films.find(film => asks ? film.story.length > 0 : section !== null && film.anchor === section.id) || films[0];
 }
 
@@ -255,11 +259,9 @@ export function startPage(films, open) {
   if (open) {
     open(stage);
   } else {
-    session.linked = openAddress(stage);
-    stage.film = session.linked ? stage.film : firstFilm(films);
-    if (!session.linked && stage.film.story.length > 0) {
-      stage.openAtStory(stage.film);
-    }
+    stage.openAtStory(firstFilm(films));
+    session.linked = openAddress(stage, true);
+    place.settle(readPlace(address.fragment()).part);
   }
   offerLesson(stage, signal);
   follow(stage, signal);

@@ -1,4 +1,5 @@
 // The screen of a run that was taken over. It covers the report, which is about another run and tells its end.
+import { address } from './address.js';
 import { clusterView } from './cluster.js';
 import { saveFile } from './editor.js';
 import { button, make, patch, sketch } from './elements.js';
@@ -9,6 +10,7 @@ import { session } from './session.js';
 import { TakeOver } from './takeover.js';
 import { ActionPanel } from './takeover-actions.js';
 import { playCounterattack } from './takeover-counterattack.js';
+import { keepPlans } from './takeover-memory.js';
 import { TakeOverPlayer } from './takeover-player.js';
 import { VerdictPanel } from './takeover-verdict.js';
 
@@ -39,6 +41,8 @@ export class TakeOverScreen {
     this.player = null;
     this.onward = onwardLinks()[0];
     this.timer = 0;
+    /** @type {?Plan} */
+    this.written = null;
     this.news = 0;
     this.countered = null;
     this.drawn = { film: null, view: null };
@@ -63,15 +67,17 @@ export class TakeOverScreen {
   }
 
   /**
-   * @param {!Promise<{start: string, plan: !Plan, atNanos: number}>} source
+   * @param {!Promise<!TakenStart>} source
    * @param {string} party the one that is selected at first; empty for none
-   * @param {boolean} borrowed whether the actions come from a link
    */
-  load(source, party, borrowed) {
-    source.then(({ start, plan, atNanos }) => {
+  load(source, party) {
+    source.then(({ start, plans, borrowed, atNanos }) => {
       const run = new TakeOver(start, this.challenge, () => this.draw());
-      run.borrowed = borrowed ? plan.actions : [];
-      return run.begin(plan, atNanos).then(() => {
+      run.borrowed = borrowed;
+      return run.begin(plans, atNanos).then(() => {
+        if (session.takenOver !== this) {
+          return;
+        }
         const film = run.stage.film;
         const id = film.parties.findIndex(one => one.name === party);
         this.run = run;
@@ -140,8 +146,8 @@ export class TakeOverScreen {
     const file = this.experiment.original.file.replace(/\.yaml$/, '-taken-over.yaml');
     const old = this.run.shown.plan !== this.run.plan();
     const report = () => {
-      this.leave();
-      this.experiment.replace(yaml);
+      this.close();
+      this.experiment.replace(yaml, address.notes()['report'] ?? '');
       scrollTo(0, 0);
     };
     return sketch('div', { key: 'scenario', class: 'scenario' + (old ? ' old' : '') }, [
@@ -186,7 +192,7 @@ export class TakeOverScreen {
       this.focusCluster();
     }
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.write(), 250);
+    this.timer = setTimeout(() => this.write(), this.written === run.plan() ? 250 : 0);
   }
 
   /** On a small screen, a broken promise or a reached goal would be above the actions and out of sight. */
@@ -202,16 +208,27 @@ export class TakeOverScreen {
 
   /** @return {!Promise<void>} */
   write() {
-    return this.run.fragment().then(fragment => {
+    const run = this.run;
+    this.keep();
+    this.written = run.plan();
+    return run.fragment().then(fragment => {
       if (this.run !== null) {
-        history.replaceState(this.run.isOwn() ? 'own' : null, '', fragment);
+        address.replace(fragment, { 'own': run.isOwn() });
       }
     });
   }
 
   /** @return {void} */
+  keep() {
+    if (this.run !== null) {
+      keepPlans(this.run.start, this.run.plans, this.run.borrowed, Math.floor(this.run.stage.at));
+    }
+  }
+
+  /** @return {void} */
   close() {
     clearTimeout(this.timer);
+    this.keep();
     this.run?.stage.close();
     this.run = null;
     this.size.disconnect();
@@ -221,12 +238,10 @@ export class TakeOverScreen {
     this.experiment.resume();
   }
 
-  /** The browser's history keeps the actions. */
+  /** Returns to the report as it was left. */
   leave() {
     if (session.takenOver === this) {
-      this.close();
-      history.pushState(null, '', '#');
-      session.stage.write();
+      address.go(address.notes()['report'] ?? '', {});
     }
   }
 }

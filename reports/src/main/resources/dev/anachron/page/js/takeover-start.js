@@ -1,57 +1,81 @@
 // The ways into a run that is taken over: the player, a link, an exercise, and the playground's idle clusters.
+import { address } from './address.js';
 import { make, press } from './elements.js';
+import { place } from './place.js';
 import { isOwnSolution } from './progress.js';
 import { session } from './session.js';
 import { TakeOver } from './takeover.js';
+import { keptPlans } from './takeover-memory.js';
 import { TakeOverScreen } from './takeover-screen.js';
 
 /** By then every idle cluster has its leader. */
 const IDLE_NANOS = 1e9;
 const NO_ENGINE = 'To take over this run, make the page again with ANACHRON_ENGINE=yes ./anachron run …, or with a package.';
 
-/** The player soon writes its own moment into the address. */
-const firstFragment = location.hash;
-const firstState = history.state;
-
 /**
  * @param {string} title
- * @param {function(): !Promise<{start: string, plan: !Plan, atNanos: number}>} source
+ * @param {function(): !Promise<!TakenStart>} source
  * @param {string=} party
- * @param {boolean=} borrowed
  */
-function open(title, source, party = '', borrowed = false) {
+function open(title, source, party = '') {
   session.takenOver?.close();
   session.takenOver = new TakeOverScreen(session.experiment, title);
-  session.takenOver.load(source(), party, borrowed);
+  session.takenOver.load(source(), party);
 }
 
 /**
+ * Takes over a run, in a new entry of the history that notes the report. If the reader took it over before, that goes on.
+ *
+ * @param {string} title
  * @param {{yaml: string, sets: !Array<string>, seed: (string|undefined)}} request
  * @param {string} variant
  * @param {number} atNanos
- * @return {!Promise<{start: string, plan: !Plan, atNanos: number}>}
+ * @param {string=} party
  */
-function untouched({ yaml, sets, seed }, variant, atNanos) {
-  return window.anachron.takeOver(yaml, { set: sets, seed }, ['begin', variant, '']).then(answer => TakeOver.checked(answer))
-    .then(start => ({ start, plan: { settings: [], actions: [] }, atNanos }));
+function enter(title, { yaml, sets, seed }, variant, atNanos, party) {
+  const begin = start => {
+    const kept = keptPlans(start);
+    return kept && kept.plans.length > 1 ? { ...kept, start, atNanos: Math.max(atNanos, kept.atNanos) }
+      : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
+  };
+  place.write();
+  address.push(place.fragment(), { 'report': place.fragment() });
+  open(title, () => window.anachron.takeOver(yaml, { set: sets, seed }, ['begin', variant, '']).then(answer => begin(TakeOver.checked(answer))), party);
 }
 
 /**
- * An exercise keeps its own scenario, whatever a link says.
+ * A link has only the last plan. The tab knows the order of the changes if they were made here.
+ *
+ * @param {{start: string, plan: !Plan, atNanos: number}} link
+ * @param {boolean} isOwn
+ * @return {!TakenStart}
+ */
+function linked({ start, plan, atNanos }, isOwn) {
+  const kept = keptPlans(start);
+  const isKept = kept !== null && JSON.stringify(kept.plans[kept.plans.length - 1]) === JSON.stringify(plan);
+  const plans = isKept ? kept.plans : TakeOver.stepsTo(plan, Boolean(session.experiment.original.challenge));
+  return { start, plans, atNanos, borrowed: [...(isKept ? kept.borrowed : []), ...(isOwn ? [] : plans[plans.length - 1].actions)] };
+}
+
+/**
+ * Opens or closes a take-over as an address says. An exercise keeps its own scenario, whatever a link says.
  *
  * @param {string} fragment
- * @param {*} state of the browser's history, which survives a reload but is no part of a link
+ * @return {boolean} whether one is open
  */
-function follow(fragment, state) {
+export function followTakeOver(fragment) {
   const { challenge, yaml: start } = session.experiment.original;
   if (fragment.startsWith('#take=')) {
-    open('A run that was taken over', () => TakeOver.read(fragment)
-      .then(link => (challenge ? { ...link, start } : link)), '', state !== 'own' && !isOwnSolution(fragment));
+    const notes = address.notes();
+    const isOwn = Boolean(notes['own']) || isOwnSolution(fragment);
+    address.note({ 'report': notes['report'] ?? place.shown() });
+    open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked(challenge ? { ...link, start } : link, isOwn)));
   } else if (challenge) {
-    open('', () => Promise.resolve({ start, plan: { settings: [], actions: [] }, atNanos: challenge.fromNanos }));
+    open('', () => Promise.resolve({ start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos: challenge.fromNanos }));
   } else {
     session.takenOver?.close();
   }
+  return session.takenOver !== null;
 }
 
 /** @param {!IdleClusters} idle */
@@ -62,8 +86,7 @@ function offerIdleClusters(idle) {
   make(box, 'p', 'note', 'Choose a protocol. Then tell its clients what to do, crash nodes and cut links.');
   const row = make(box, 'p', 'tools');
   idle.protocols.forEach(({ name, summary }) => {
-    const source = () => untouched({ yaml: idle.yaml, sets: [], seed: undefined }, name, IDLE_NANOS);
-    press(row, name, () => open('An idle cluster: ' + name, source)).title = summary;
+    press(row, name, () => enter('An idle cluster: ' + name, { yaml: idle.yaml, sets: [], seed: undefined }, name, IDLE_NANOS)).title = summary;
   });
   make(box, 'h2', '', 'Or edit this scenario');
   document.querySelector('header.answer').before(box);
@@ -73,8 +96,8 @@ function offerIdleClusters(idle) {
 export function takeOver() {
   const { film, at, selection } = session.stage;
   if (session.experiment) {
-    open(film.again.scenario + (session.stage.films.length > 1 ? ': ' + film.variant : ''),
-      () => untouched(session.experiment.request(), film.variant, at), selection?.kind === 'party' ? film.name(selection.id) : '');
+    enter(film.again.scenario + (session.stage.films.length > 1 ? ': ' + film.variant : ''),
+      session.experiment.request(), film.variant, at, selection?.kind === 'party' ? film.name(selection.id) : '');
   }
 }
 
@@ -92,9 +115,7 @@ export function offerTakeOver() {
       takeOver();
     }
   });
-  addEventListener('hashchange', () => follow(location.hash, history.state));
   if (session.experiment.original.idle) {
     offerIdleClusters(session.experiment.original.idle);
   }
-  follow(firstFragment, firstState);
 }

@@ -66,13 +66,14 @@ export class TakeOver {
   }
 
   /**
-   * @param {!Plan} plan whose actions can be undone one by one
+   * @param {!Array<!Plan>} plans
    * @param {number} atNanos
    * @return {!Promise<void>}
    */
-  begin(plan, atNanos) {
+  begin(plans, atNanos) {
+    this.plans = plans;
+    const plan = this.plan();
     const attack = this.challenge && plan.settings.length > 0 ? [{ settings: [], actions: plan.actions }] : [];
-    this.plans = [...plan.actions.map((unused, i) => ({ settings: this.challenge ? [] : plan.settings, actions: plan.actions.slice(0, i) })), ...attack, plan];
     return this.ask('run', plan).then(run => {
       this.stage = new Stage([new Film(run.film, 0)]);
       this.stage.plain = this.plain;
@@ -269,6 +270,19 @@ export class TakeOver {
     const { settings, actions } = this.plan();
     const atNanos = this.isReached() && settings.length > 0 ? this.reached.atNanos : Math.floor(this.stage.at);
     return packed(JSON.stringify({ start: this.start, settings, actions, atNanos })).then(text => '#take=' + text);
+  }
+
+  /**
+   * @param {!Plan} plan
+   * @param {boolean} isAttack whether the actions came before the settings, as in an exercise
+   * @return {!Array<!Plan>} they lead to it by one change each
+   */
+  static stepsTo({ settings, actions }, isAttack) {
+    const growing = list => [...list.map((unused, i) => list.slice(0, i)), list];
+    const [ofSettings, ofActions] = [growing(settings), growing(actions)];
+    return isAttack
+      ? [...ofActions.map(some => ({ settings: [], actions: some })), ...ofSettings.slice(1).map(some => ({ settings: some, actions }))]
+      : [...ofSettings.map(some => ({ settings: some, actions: ofActions[0] })), ...ofActions.slice(1).map(some => ({ settings, actions: some }))];
   }
 
   /**

@@ -162,8 +162,8 @@ export function addStory(section, film, stage, signal) {
       return;
     }
     placed = NaN;
-    const latest = film.story.filter(one => one.atNanos <= stage.at + ROUNDING).pop();
-    const step = film.story.findIndex(one => one.atNanos === latest?.atNanos);
+    const step = film.stepAt(stage.at);
+    const latest = film.story[step];
     const passed = latest && film.story[current]?.atNanos === latest.atNanos && stage.at > latest.atNanos + ROUNDING;
     if (step !== current && !passed) {
       current = step;

@@ -1,7 +1,8 @@
-// The bar at the foot of the window, the keys, and the address of a moment.
+// The bar at the foot of the window, and the keys.
 import { Film, momentText } from './film.js';
 import { toggleLesson } from './lesson.js';
 import { atEnd, chooseVariant, land, shareLink } from './page.js';
+import { place } from './place.js';
 import { session } from './session.js';
 import { SPEEDS, Stage, speedText } from './stage.js';
 import { takeOver } from './takeover-start.js';
@@ -124,7 +125,8 @@ export function addPlayer(stage, signal) {
   });
   away(bar, signal);
   keys(stage, signal);
-  addressed(stage, signal);
+  stage.write = place.writeMoment;
+  stage.on(place.writeSoon);
   return bar;
 }
 
@@ -325,105 +327,4 @@ function keys(stage, signal) {
       act();
     }
   }, { signal });
-}
-
-/**
- * The moment in the address: {@code #variant-1@3.204310s}.
- *
- * @param {!Stage} stage
- * @param {!AbortSignal} signal
- */
-function addressed(stage, signal) {
-  let timer = null;
-  let written = '';
-  stage.on(() => {
-    if (stage.playing) {
-      return;
-    }
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      const moment = address();
-      if (!session.takenOver && !session.lesson && moment !== written && (written !== '' || stage.at > 0)) {
-        written = moment;
-        history.replaceState(null, '', moment);
-      }
-    }, 250);
-  });
-  stage.write = () => {
-    written = address();
-    history.replaceState(null, '', written);
-  };
-
-  function address() {
-    return '#' + stage.film.anchor + '@' + momentText(stage.at) + stepInAddress(stage)
-      + (session.experiment ? session.experiment.fragment : '');
-  }
-
-  addEventListener('hashchange', () => {
-    openAddress(stage);
-    if (session.experiment) {
-      session.experiment.follow(location.hash);
-    }
-  }, { signal });
-  atEnd(signal, () => { clearTimeout(timer); });
-}
-
-/** Several steps of a story can have the same moment, and a moment alone stands for the first of them. */
-function stepInAddress(/** !Stage */ { cast, film, at }) {
-  return cast?.film === film && film.story[cast.step - 1]?.atNanos === at && film.story[cast.step].atNanos === at ? '/' + (cast.step + 1) : '';
-}
-
-/**
- * An address says microseconds: the event that it was made at may be a little later, or earlier.
- *
- * @param {!Film} film
- * @param {number} nanos
- */
-function eventMeant(film, nanos) {
-  const event = film.eventAt(nanos + 500);
-  return event >= 0 && film.events.at[event] >= nanos - 500 ? film.events.at[event] : nanos;
-}
-
-/**
- * Says below the title that an address names a variant that is not here; with no name, takes it back.
- *
- * @param {!Array<!Film>} films
- */
-function refuse(name, films) {
-  let said = document.getElementById('refused');
-  if (said) {
-    said.remove();
-  }
-  if (name !== '') {
-    said = document.createElement('p');
-    said.id = 'refused';
-    said.setAttribute('role', 'alert');
-    said.textContent = 'This link names ‘' + name.slice(0, 60) + '’, which this page does not have. It has '
-      + films.map(film => film.anchor).join(', ') + '.';
-    document.querySelector('main').prepend(said);
-  }
-}
-
-/**
- * Goes to the moment in the address, if there is one.
- *
- * @param {!Stage} stage
- */
-export function openAddress(stage) {
-  const parts = /^#([^@&]+)@(\d+(?:\.\d+)?)s(?:\/(\d+))?(?:&.*)?$/.exec(location.hash.replace(/%40/, '@'));
-  const film = parts && stage.films.find(one => one.anchor === parts[1]);
-  refuse(parts && !film && !/&yaml=/.test(location.hash) ? parts[1] : '', stage.films);
-  if (!film) {
-    return false;
-  }
-  const nanos = eventMeant(film, Math.round(Number(parts[2]) * 1e9));
-  stage.film = film;
-  stage.closeTo(nanos - 200e6, nanos + 100e6);
-  stage.go(nanos, { film });
-  const step = Number(parts[3]) - 1;
-  if (film.tell && Math.abs(film.story[step]?.atNanos - nanos) <= 1000) {
-    film.tell(step, false);
-  }
-  revealPlayer(film);
-  return true;
 }

@@ -2,14 +2,15 @@
 import { addEditor } from './editor.js';
 import { make, press } from './elements.js';
 import { spanText } from './film.js';
-import { howOften, shareText, survey, whenIdle } from './outcomes.js';
-import { copyText } from './page.js';
+import { HowOften } from './often.js';
+import { survey, whenIdle } from './outcomes.js';
+import { shareLink } from './page.js';
 import { session } from './session.js';
 import { simulator } from './simulator.js';
 
-const SEEDS = 100;
 /** Half of a slider's handle: where its first and its last position are. */
 const HANDLE = 9;
+const UNKNOWN = 'The outcomes of other values are not known yet.';
 
 /** {@code 1500ms} is 1.5 s. */
 function shown(value, unit) {
@@ -24,7 +25,7 @@ function shown(value, unit) {
 function stripOf(box, knob) {
   const strip = make(box, 'div', 'outcomes');
   strip.setAttribute('role', 'img');
-  strip.setAttribute('aria-label', 'The outcomes of other values are not known yet.');
+  strip.setAttribute('aria-label', UNKNOWN);
   const last = knob.values.length - 1;
   return { box: strip, found: new Map(), bars: knob.values.map((value, i) => {
     const bar = make(strip, 'i');
@@ -75,6 +76,17 @@ function choices(box, knob, turn) {
     show (value) {
       radios.forEach((one, i) => { one.radio.checked = knob.values[i] === value; });
     } };
+}
+
+function wipe(strip) {
+  (strip.bars || strip.told).forEach(mark => {
+    mark.className = '';
+    mark.title = '';
+    mark.textContent = '';
+  });
+  if (strip.bars) {
+    strip.box.setAttribute('aria-label', UNKNOWN);
+  }
 }
 
 /** What a mark means is in its shape and its title, too. */
@@ -129,10 +141,6 @@ function subjectOfPage() {
 
 class Workshop {
   constructor(experiment) {
-    /** @type {?Element} */
-    this.seed = null;
-    /** @type {?Element} */
-    this.reset = null;
     /** @type {?Array<!Knob>} */
     this.built = null;
     /** @type {!Array<?>} */
@@ -141,6 +149,11 @@ class Workshop {
     this.surveyed = null;
     /** @type {?AbortSignal} */
     this.signal = null;
+    this.survey = new AbortController();
+    /** The player whose variant the results follow; each run has a new one. */
+    this.stage = null;
+    this.variant = '';
+    this.shownSeed = '';
     this.experiment = experiment;
     this.originalSubject = subjectOfPage();
     this.fold = document.createElement('details');
@@ -154,9 +167,15 @@ class Workshop {
     this.status.setAttribute('role', 'status');
     this.legend = make(this.box, 'p', 'outcome-key');
     this.tools = make(this.box, 'div', 'tools');
-    this.odds = make(this.box, 'p', 'odds');
-    this.odds.setAttribute('role', 'status');
-    this.seedTools();
+    this.seed = this.seedTools();
+    this.often = new HowOften(this.tools, experiment);
+    const copy = press(this.tools, 'Copy link', () => { shareLink(copy); });
+    copy.title = 'The address holds the changes, the variant and the moment';
+    this.reset = press(this.tools, 'As it was', () => { experiment.reset(); });
+    this.undo = press(this.tools, 'Undo', () => { experiment.undo(); });
+    this.undo.title = 'Return to the scenario that you had before';
+    this.reset.hidden = true;
+    this.undo.hidden = true;
     addEditor(this.box, experiment);
     // The first runs are slow, since the browser still compiles the simulator. So they happen while the reader reads.
     const rehearse = () => experiment.wanted > 0 ? null
@@ -165,33 +184,25 @@ class Workshop {
       .catch(() => { /* the next call reports it, or is the reason */ });
   }
 
+  /** @return {!Element} the field of the seed */
   seedTools() {
     const experiment = this.experiment;
-    const label = make(this.tools, 'label', 'seed', 'Seed ');
-    this.seed = make(label, 'input');
-    this.seed.inputMode = 'numeric';
-    this.seed.pattern = '[0-9]{1,18}';
-    this.seed.addEventListener('change', () => {
-      if (/^\d{1,18}$/.test(this.seed.value)) {
-        experiment.reseed(this.seed.value);
+    const seed = make(make(this.tools, 'label', 'seed', 'Seed '), 'input');
+    seed.inputMode = 'numeric';
+    seed.addEventListener('change', () => {
+      const text = seed.value.trim();
+      if (/^\d{1,18}$/.test(text)) {
+        experiment.reseed(String(BigInt(text)));
       } else {
-        this.seed.value = experiment.seed;
+        this.status.textContent = `‘${text.slice(0, 60)}’ is not a seed; expected a whole number of up to 18 digits. The seed is still ${experiment.seed}.`;
+        this.status.classList.add('problem');
       }
+      seed.value = experiment.seed;
     });
     press(this.tools, 'Another seed', () => {
       experiment.reseed(String(BigInt(experiment.seed) + BigInt(1)));
     });
-    press(this.tools, 'How often?', () => { this.count(); })
-      .title = 'Run it with ' + SEEDS + ' seeds';
-    const copy = press(this.tools, 'Copy link', () => {
-      const address = document.createElement('span');
-      address.textContent = location.href;
-      this.tools.appendChild(address);
-      copyText(address, copy);
-      address.remove();
-    });
-    copy.title = 'The address holds the changes, the variant and the moment';
-    this.reset = press(this.tools, 'As it was', () => { experiment.reset(); });
+    return seed;
   }
 
   /** Knobs are made once for a scenario, so that the one that is held stays in the hand. */
@@ -218,16 +229,41 @@ class Workshop {
     this.controls.forEach(control => {
       control.show(experiment.valueOfKnob(control.knob));
     });
-    this.seed.value = experiment.seed;
-    this.reset.hidden = experiment.isOriginal();
+    if (this.shownSeed !== experiment.seed) {
+      this.shownSeed = experiment.seed;
+      this.seed.value = experiment.seed;
+    }
+    const focused = document.activeElement;
+    this.reset.hidden = experiment.isOriginal() && experiment.text() === experiment.yaml;
+    this.undo.hidden = !experiment.canUndo();
+    if ((focused === this.reset || focused === this.undo) && focused.hidden) {
+      (focused === this.reset ? this.undo : this.reset).focus({ preventScroll: true });
+    }
     this.status.textContent = this.told();
     const failed = experiment.problem !== '' || experiment.refused.length > 0;
     this.status.classList.toggle('problem', failed);
-    if (failed || !experiment.isOriginal()) {
+    if (failed || !this.reset.hidden || !this.undo.hidden) {
       this.fold.setAttribute('open', ''); // the reader of a link must see what it changed
     }
     document.documentElement.classList.toggle('stale', experiment.running);
-    if (!experiment.running && experiment.problem === '') {
+    if (this.stage !== session.stage) {
+      this.stage = session.stage;
+      this.stage.on(() => this.variant !== session.stage.film.variant && this.showResults());
+    }
+    this.showResults();
+  }
+
+  /** The results belong to the variant on the screen. */
+  showResults() {
+    if (this.variant !== session.stage.film.variant) {
+      this.variant = session.stage.film.variant;
+      this.survey.abort();
+      this.surveyed = null;
+      this.legend.textContent = '';
+      this.controls.forEach(control => { wipe(control.strip); });
+    }
+    this.often.update();
+    if (!this.experiment.running && this.experiment.problem === '') {
       this.look();
     }
   }
@@ -258,11 +294,14 @@ class Workshop {
     }
     this.signal = experiment.cancel.signal;
     this.surveyed = key;
-    this.odds.textContent = '';
+    this.survey.abort();
+    const stop = new AbortController();
+    this.survey = stop;
+    this.signal.addEventListener('abort', () => { stop.abort(); }, { signal: stop.signal });
     this.controls.forEach(control => { control.strip.found = new Map(); });
     const tell = (knob, place, found, about) => {
       const control = this.controls.find(one => one.knob === knob);
-      if (control && this.surveyed === key) {
+      if (control && !stop.signal.aborted) {
         control.strip.found.set(place, found);
         paint(control.strip, knob, about);
         this.legend.textContent = 'Each bar is a run of ‘' + variant + '’ with that value. Its height shows: '
@@ -271,26 +310,11 @@ class Workshop {
     };
     // Knobs compare the same number as the cards. Without cards they keep theirs, and so show that harm is gone.
     const subject = session.stage.films.length > 1 || experiment.isEdited() ? subjectOfPage() : this.originalSubject;
-    this.seen.then(() => this.surveyed === key ? survey(experiment, variant, subject, tell) : null);
-  }
-
-  /** How often it comes out like this. */
-  count() {
-    const odds = this.odds;
-    const variant = session.stage.film.variant;
-    odds.textContent = 'Running ‘' + variant + '’ with ' + SEEDS + ' seeds …';
-    howOften(this.experiment, variant, SEEDS, counted => {
-      const count = counted.broken.get(counted.asked) || 0;
-      odds.textContent = 'Seeds 1 to ' + counted.runs + ': ‘' + variant + '’ violates ' + counted.asked
-        + ' in ' + shareText(count, counted.runs) + (counted.runs < SEEDS ? ' …' : '.');
-    }).catch(failure => {
-      odds.textContent = failure.name === 'AbortError' ? '' : failure.message;
-    });
+    this.seen.then(() => this.signal.aborted ? null : survey(experiment, variant, subject, stop.signal, tell));
   }
 }
 
 export function addWorkshop(experiment) {
   const workshop = new Workshop(experiment);
   experiment.on(() => { workshop.update(); });
-  experiment.follow(location.hash);
 }
