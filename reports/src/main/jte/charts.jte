@@ -8,7 +8,7 @@
 @for(var picture : pictures)
 <figure class="chart">
 @if(narrow)<div class="on-narrow"><b>${picture.figure().title()}</b>$unsafe{picture.narrowSvg(place)}</div>@endif
-<div class="${narrow ? "on-wide" : null}" role="region" aria-label="${picture.title()}">$unsafe{picture.svg(place)}</div>
+<div class="${narrow ? "on-wide" : "scroll full-size"}" tabindex="${narrow ? null : "0"}" role="region" aria-label="${picture.title()}">$unsafe{picture.svg(place)}</div>
 <figcaption>${picture.caption()}</figcaption>
 </figure>
 @endfor

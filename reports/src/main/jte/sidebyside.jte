@@ -77,7 +77,7 @@
 <p class="note">${row.first().caption()}</p>
 <div class="side">
 @for(var cell : row.cells())
-<figure><figcaption>${cell.column()}</figcaption><div class="scroll" tabindex="0" role="region" aria-label="${row.first().title()}, ${cell.column()}">$unsafe{cell.picture().svg(cell.place())}</div></figure>
+<figure><figcaption>${cell.column()}</figcaption><div class="scroll full-size" tabindex="0" role="region" aria-label="${row.first().title()}, ${cell.column()}">$unsafe{cell.picture().svg(cell.place())}</div></figure>
 @endfor
 </div>
 @endfor

@@ -90,7 +90,7 @@
 </details>@endif
 </details>
 @if(!page.beside().isEmpty())<details class="more" id="beside"><summary><h3>Seed by seed</h3></summary>
-<p class="note">The mean difference between runs with the same seed, with its 95 % interval. It is bold if the interval leaves out zero, which also happens by chance in one row of twenty.</p>
+<p class="note">The mean difference between runs with the same seed, with its 95 % interval. It is bold if the interval leaves out zero, which also happens by chance in one row of twenty. A single seed gives no interval.</p>
 @for(var beside : page.beside())
 <details class="more"><summary><h3>${beside.title()}</h3></summary>
 @for(var promise : beside.promises())<p>${promise}</p>@endfor

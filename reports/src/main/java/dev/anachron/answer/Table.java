@@ -11,10 +11,11 @@ import java.util.stream.Stream;
  * @param texts the number of leading columns that say what a row is about
  */
 public record Table(List<String> headings, List<List<String>> rows, int texts, Marks marks) {
-    /** What a column holds. A narrow page may omit minor numbers. */
+    /** What a column holds. */
     public enum Kind {
         WORDS,
         NUMBER,
+        /** Stored reports have this kind. It is shown like any number. */
         MINOR_NUMBER
     }
 

@@ -378,14 +378,21 @@ public record SweepView(
         List<Differs> rows = new ArrayList<>();
         paired.measures().forEach((name, difference) -> {
             boolean clear = Math.abs(difference.mean()) > difference.half();
-            String text = (difference.mean() > 0 ? "+" : "") + number(difference.mean()) + " ± "
-                    + number(difference.half());
+            String text = (difference.mean() > 0 ? "+" : "")
+                    + number(difference.mean())
+                    + (difference.count() > 1 ? " ± " + number(difference.half()) : "")
+                    + unitOfDifference(name);
             if (difference.mean() != 0) {
                 rows.add(new Differs(name, text, Long.toString(difference.count()), clear));
             }
         });
         return new Beside(
                 curve.name(paired.other()) + " minus " + curve.name(paired.base()), promises, rows);
+    }
+
+    private static String unitOfDifference(String measure) {
+        String unit = Measures.named(measure).map(Measure::unit).orElse("");
+        return unit.isEmpty() ? "" : unit.equals("%") ? " percentage points" : " " + unit;
     }
 
     private static Stream<Failure> failures(Tally tally) {

@@ -12,7 +12,7 @@ public record TableLayout(Table table) {
     /** Sentences are hard to read in a column of fewer characters. */
     private static final int TEXT_CHARACTERS = 9;
 
-    /** The forms of a table on a phone, the widest first. All omit minor numbers. */
+    /** The forms of a table on a phone, the widest first. */
     public enum Phone {
         COLUMNS("columns"),
         /** The first cell has a line of its own. */
@@ -37,19 +37,13 @@ public record TableLayout(Table table) {
 
     /** The classes of a column's cells. */
     public String style(int column) {
-        return switch (table.kind(column)) {
-            case WORDS -> "text";
-            case NUMBER -> "n";
-            case MINOR_NUMBER -> "n minor";
-        };
+        return table.kind(column) == Table.Kind.WORDS ? "text" : "n";
     }
 
     private boolean fitsFrom(int first) {
         int characters = 0;
         for (int column = first; column < table.headings().size(); column++) {
-            if (table.kind(column) != Table.Kind.MINOR_NUMBER) {
-                characters += leastWidth(column);
-            }
+            characters += leastWidth(column);
         }
         return characters <= PHONE_CHARACTERS;
     }

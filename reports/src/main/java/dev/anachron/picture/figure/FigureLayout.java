@@ -29,6 +29,7 @@ final class FigureLayout {
     private static final double HEIGHT = 540;
     static final double MARGIN = 24;
     private static final double LEGEND_ROW = 22;
+    private static final double BEFORE_KEY = 12;
     private static final double UNDER_PLOT = 54;
     private static final Box PHONE = new Box(0, 0, 440, 440);
     private static final double TICK_ROOM = 60;
@@ -147,7 +148,7 @@ final class FigureLayout {
         return Math.max(first, y);
     }
 
-    /** The label of the y axis, and the legend to the right of it; returns where they end. */
+    /** The label of the y axis, and the legend to the right of it, or above it if a key is too long; returns where they end. */
     private double legend(double y) {
         String label = label(figure.y());
         double from = MARGIN + AXIS.width(label) + 30;
@@ -157,28 +158,40 @@ final class FigureLayout {
         for (Series series : figure.legend()) {
             double width = keyWidth(series);
             if (!row.isEmpty() && from + used + width > page.width() - MARGIN) {
-                keys(row, base);
-                base += LEGEND_ROW;
+                base = keys(row, base) + LEGEND_ROW;
                 row.clear();
                 used = 0;
             }
             row.add(series);
             used += width;
         }
-        keys(row, base);
+        base = keys(row, base);
+        if (page.width() - used - MARGIN + BEFORE_KEY < MARGIN + AXIS.width(label)) {
+            base += LEGEND_ROW;
+        }
         canvas.text(AXIS, Anchor.START, MARGIN, base, label);
         return base + 10;
     }
 
-    private void keys(List<Series> row, double base) {
-        double x = page.width()
-                - MARGIN
-                - row.stream().mapToDouble(FigureLayout::keyWidth).sum();
+    /** Returns the last base line, since a key that is wider than the page takes several. */
+    private double keys(List<Series> row, double base) {
+        double x = Math.max(
+                0,
+                page.width()
+                        - MARGIN
+                        - row.stream().mapToDouble(FigureLayout::keyWidth).sum());
+        double y = base;
         for (Series series : row) {
             canvas.add(MarkLayout.key(series, new Position(x + 30, base - 5)));
-            canvas.text(BODY, Anchor.START, x + 44, base, series.name());
+            y = base - LEGEND_ROW;
+            for (String line : TextWidth.wrapped(
+                    series.name(), BODY, page.width() - MARGIN - 44, MOST_LINES)) {
+                y += LEGEND_ROW;
+                canvas.text(BODY, Anchor.START, x + 44, y, line);
+            }
             x += keyWidth(series);
         }
+        return Math.max(base, y);
     }
 
     private static double keyWidth(Series series) {

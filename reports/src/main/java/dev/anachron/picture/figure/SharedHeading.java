@@ -8,11 +8,11 @@ import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.SetUpLine;
 
 import java.util.Collection;
-import java.util.List;
 
 /** Writes one title and one legend above several figures. */
 record SharedHeading(Canvas canvas, double width) {
     static final double MARGIN = 14;
+    private static final int MOST_LINES = 5;
     static final TextStyle BODY = TextStyle.plain(13, false);
     private static final TextStyle SET_UP = TextStyle.muted(14);
     private static final TextStyle TITLE = TextStyle.plain(21, true);
@@ -40,11 +40,10 @@ record SharedHeading(Canvas canvas, double width) {
         return y + 4;
     }
 
-    /** Writes a text in up to three lines, and returns where it ends. */
+    /** Writes a text in a few lines, and returns where it ends. */
     double lines(String words, TextStyle look, double x, double top, double room) {
         double y = top;
-        for (String line :
-                words.isEmpty() ? List.<String>of() : TextWidth.lines(words, look, room, 3)) {
+        for (String line : TextWidth.wrapped(words, look, room, MOST_LINES)) {
             y += look.size() + 3;
             canvas.text(look, Anchor.START, x, y, line);
         }

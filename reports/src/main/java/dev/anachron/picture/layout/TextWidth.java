@@ -57,6 +57,32 @@ public final class TextWidth {
         return lines;
     }
 
+    /** Like {@link #lines}, but a word that is wider than a line continues in the next, after a hyphen if it has one. */
+    public static List<String> wrapped(String words, TextStyle look, double width, int most) {
+        List<String> lines = new ArrayList<>();
+        String rest = words.strip();
+        while (!rest.isEmpty() && lines.size() + 1 < most) {
+            int end = fitting(rest, look, width);
+            if (look.width(rest.substring(0, end)) > width) {
+                end = withinWord(rest, look, width);
+            }
+            lines.add(rest.substring(0, end));
+            rest = rest.substring(end).strip();
+        }
+        lines.addAll(lines(rest, look, width, 1));
+        return lines;
+    }
+
+    private static int withinWord(String word, TextStyle look, double width) {
+        int end = word.offsetByCodePoints(0, 1);
+        while (end < word.length()
+                && look.width(word.substring(0, word.offsetByCodePoints(end, 1))) <= width) {
+            end = word.offsetByCodePoints(end, 1);
+        }
+        int hyphen = word.lastIndexOf('-', end - 1);
+        return hyphen > 0 ? hyphen + 1 : end;
+    }
+
     /** A set-up in two lines, or in more if the pieces that must be kept need them. */
     public static List<String> lines(SetUpLine setUp, TextStyle look, double width) {
         String words = setUp.text(text -> lines(text, look, width, 3).size() <= 2);

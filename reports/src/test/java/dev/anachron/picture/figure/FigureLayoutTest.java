@@ -49,6 +49,18 @@ class FigureLayoutTest {
         assertApart(figure(series, bands).drawing().texts());
     }
 
+    @Property(seed = "20270105", tries = 60)
+    void aLegendOnAPhoneIsWholeAndClearOfTheAxis(@ForAll @IntRange(max = 20) int words) {
+        String name = "word ".repeat(words) + "end";
+        Series series =
+                new Series.Points(name, Role.READ, Shape.CIRCLE, List.of(Series.Point.of(1, 1)));
+        Drawing drawing = figure(List.of(series), List.of()).compact();
+        assertApart(drawing.texts());
+        assertThat(drawing.texts()).allMatch(text -> text.box().right() <= drawing.width());
+        assertThat(String.join(" ", drawing.texts().stream().map(Text::words).toList()))
+                .contains(name);
+    }
+
     private static void assertApart(List<Text> texts) {
         for (int i = 0; i < texts.size(); i++) {
             Text a = texts.get(i);
