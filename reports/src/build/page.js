@@ -502,5 +502,13 @@ var LessonStep;
  */
 var LessonPlan;
 
+/**
+ * What a browser keeps of a lesson. By question, round has the latest round's choice (null if the answer was shown without
+ * one), and first whether the first answer was right.
+ *
+ * @typedef {{step: number, finished: boolean, round: !Object<string, ?string>, first: !Object<string, boolean>}}
+ */
+var StoredLesson;
+
 // The compiler knows these only as members of window.
 var addEventListener, getSelection, innerHeight, localStorage, matchMedia, scrollBy, scrollTo, scrollY;

@@ -5,7 +5,7 @@
 <h2>${family.name()} <span class="small">${family.entries().size()}</span></h2>
 <ul class="catalogue">
 @for(var entry : family.entries())
-<li data-level="${entry.level()}" data-words="${entry.searched()}">
+<li data-level="${entry.level()}" data-words="${page.searched(entry)}">
 <a class="card" href="${entry.file()}">@template.thumbnail(thumbnail = entry.thumbnail())
 <span class="kicker">${entry.name()} · seed ${entry.seed()}@if(!entry.level().isEmpty()) · ${entry.level()} level@endif</span>
 <strong>${entry.question()}</strong></a>

@@ -10,7 +10,7 @@
 <span class="kicker"><b>${step.number()}</b>@if(!chapter.title().isEmpty()) · ${chapter.title()}@endif</span>
 <strong>${step.title()}</strong></a>
 <p class="story">${step.teaches()}</p>
-<p class="ways"><a href="${step.address()}" data-score>Begin</a>
+<p class="ways"><a href="${step.address()}" data-score="${step.number()}">Begin</a>
 @if(!step.exercises().isEmpty())<a href="${step.exercises()}" data-exercises="${step.entry().name()}">${step.tasks().size() == 1 ? "1 exercise" : step.tasks().size() + " exercises"}</a>@endif</p>
 </li>
 @endfor

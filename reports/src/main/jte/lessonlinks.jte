@@ -3,7 +3,7 @@
 @param LessonLinks links
 @param String file
 @if(links.number() > 0)
-<div class="lessonlinks" role="navigation" aria-label="Course">
+<div class="lessonlinks" role="navigation" aria-label="Course" data-order="${String.join(" ", links.order())}">
 <a href="${SiteView.INDEX}">All lessons</a>
 <a href="${links.lesson()}">Lesson ${links.number()} of ${links.lessons()}</a>
 @if(file.equals(links.exercises()))<b>Exercises</b>

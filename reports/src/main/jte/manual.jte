@@ -19,6 +19,7 @@
 <a class="home" href="${root}index.html">Anachron <span>manual</span></a>
 <input type="search" aria-label="Search the manual" placeholder="Search: retry, cycle, invariant …" hidden>
 <a class="contents" href="#_contents">Contents</a>
+@if(page.inSite())<a class="course" href="${root}../index.html">Course</a>@endif
 </header>
 <main>
 <section class="results" hidden><p role="status"></p><ol></ol></section>

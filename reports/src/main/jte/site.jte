@@ -23,14 +23,20 @@
 <h1>${page.title()}</h1>
 <p class="lead">Each page asks a question, lets something go wrong on purpose in a simulated cluster, and shows the answer with its proof.</p>
 <p class="entrances">
-@if(page.isCatalogue())<span class="find" hidden><label>Search <input type="search" id="find" placeholder="split brain, lock, 2PC …"></label>
+@if(page.isCatalogue())<span class="find" hidden><label>Search <input type="search" id="find" placeholder="${page.examples()}"></label>
 @for(var level : page.levels())<button type="button" data-level="${level}" aria-pressed="false">${level} level</button>@endfor</span><output class="found" for="find"></output>
-@elseif(!page.chapters().isEmpty())<a class="main" href="${page.chapters().get(0).steps().get(0).address()}">Begin with lesson 1</a>
+@elseif(!page.chapters().isEmpty())<a class="main" data-onward href="${page.chapters().get(0).steps().get(0).address()}">Begin with lesson 1</a>
 <a href="${page.catalogue()}">Search ${Counts.of(page.scenarios(), "scenario")}</a>
 @endif
 @if(!playground.isEmpty())<a href="${playground}">Playground: take over a cluster, or write a scenario</a>@endif
-@if(!page.chapters().isEmpty())<button type="button" data-results hidden>Copy my results</button>@endif
 <a href="${ManualPage.FOLDER}${SiteView.INDEX}">Read the manual</a></p>
+@if(page.isIndex() && (!page.chapters().isEmpty() || !page.challenges().isEmpty()))
+<div class="entrances results-tools" data-order="${String.join(" ", page.order())}" hidden>
+<p>This browser keeps your results. Only your first answer to each question counts.</p>
+<button type="button" data-results>Copy my results</button>
+<details class="reset"><summary>Reset my results</summary><p>This deletes all your scores, answers and solutions in this browser. <button type="button">Delete them</button></p></details>
+</div>
+@endif
 </header>
 <nav aria-label="Sections">
 @if(page.isIndex())

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import java.util.List;
+
 /**
  * The links from a page of a course to the other pages of its lesson, and to the next lesson.
  *
@@ -10,6 +12,7 @@ package dev.anachron.page;
  * @param exercises the file of its exercises; empty if it has none
  * @param challenge the file of its next "Break it" exercise; empty if it has none
  * @param next the address of the next lesson; empty after the last one
+ * @param order the names of the course's results, in the order in which they are copied
  */
 public record LessonLinks(
         int number,
@@ -18,7 +21,8 @@ public record LessonLinks(
         String report,
         String exercises,
         String challenge,
-        String next) {
+        String next,
+        List<String> order) {
     /** For a page outside a course. */
-    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "", "", "");
+    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "", "", "", List.of());
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param headings the links to its own sections
  * @param body its content in HTML
  * @param download the example file that it shows; empty for none
+ * @param inSite whether the folder above the manual's has a course
  */
 public record ManualPage(
         String version,
@@ -22,7 +23,8 @@ public record ManualPage(
         List<Group> navigation,
         List<Link> headings,
         String body,
-        String download) {
+        String download,
+        boolean inSite) {
     /** The manual's folder in a site. */
     public static final String FOLDER = "manual/";
 

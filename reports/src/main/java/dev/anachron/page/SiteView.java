@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
  * @param advice which data needs which level
  * @param sayings sentences of course texts, and the scenarios that put them to the test
  * @param families all scenarios
+ * @param topics by scenario, the words with which the course teaches it
+ * @param order the names of the course's results, in the order in which they are copied
  */
 public record SiteView(
         String version,
@@ -39,7 +42,9 @@ public record SiteView(
         List<Experiment> experiments,
         List<Advice> advice,
         List<Saying> sayings,
-        List<Family> families) {
+        List<Family> families,
+        Map<String, String> topics,
+        List<String> order) {
     /** The file of the index. */
     public static final String INDEX = "index.html";
 
@@ -151,8 +156,7 @@ public record SiteView(
             return Texts.opening(answer, ANSWER_AT_MOST);
         }
 
-        /** The text in which the search looks. */
-        public String searched() {
+        private String searched() {
             return Stream.of(
                             Stream.of(name, family, question, answer, story),
                             tags.stream(),
@@ -271,6 +275,25 @@ public record SiteView(
     /** The scenario of that name, if the site has it. */
     public static Optional<Entry> find(List<Entry> entries, String name) {
         return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
+    }
+
+    /** The text in which the search looks for a scenario. */
+    public String searched(Entry entry) {
+        return entry.searched() + " " + topics.getOrDefault(entry.name(), "");
+    }
+
+    /** The most frequent tags, as examples of what the search finds in this site. */
+    public String examples() {
+        return families.stream()
+                .flatMap(family -> family.entries().stream())
+                .flatMap(entry -> entry.tags().stream())
+                .collect(Collectors.groupingBy(tag -> tag, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(3)
+                .map(tag -> tag.getKey().replace('-', ' '))
+                .collect(Collectors.joining(", "));
     }
 
     public boolean isIndex() {

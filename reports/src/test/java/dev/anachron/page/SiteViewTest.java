@@ -6,6 +6,7 @@ import dev.anachron.page.SiteView.Entry;
 import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,9 @@ class SiteViewTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                SiteView.families(List.of(many)));
+                SiteView.families(List.of(many)),
+                Map.of(),
+                List.of());
         assertThat(ReportPage.html(site, "")).contains("<a href=\"sample.html\">and 4 more</a>");
         assertThat(card(run, run, run, run, run, run).shown()).hasSize(6);
     }

@@ -209,10 +209,21 @@ class CourseTest {
             opened.until("Anachron.resultsText().includes('solved')");
             Object link =
                     page.evaluate("new URL(Anachron.resultsText().split('\\n')[1], location).href");
+            String solution = text.inputValue();
+            page.navigate("about:blank");
+            page.navigate(index.resolveSibling(Courses.file(lesson)).toUri().toString());
+            opened.until("document.querySelector('.verdict')?.textContent.includes('✓ Solved.')");
+            assertThat(verdicts(opened).get(0)).endsWith("✓ Solved.");
+            assertThat(text.inputValue()).isEqualTo(solution);
+
             page.evaluate("localStorage.clear()");
             page.navigate("about:blank");
             page.navigate(link.toString());
             opened.until("document.querySelector('.verdict')?.textContent.includes('✓ Solved.')");
+            text.fill(solution + "# mine\n");
+            text.press("Control+Enter");
+            assertThat(verdicts(opened).get(0)).contains("came with a link");
+            assertThat(page.locator(".tasks .solved").count()).isZero();
             assertThat(page.evaluate("Anachron.resultsText()")).isEqualTo("No results yet.");
 
             Locator exam = page.locator(".exercises .sayings details").first();
@@ -305,7 +316,7 @@ class CourseTest {
         return Files.writeString(folder.resolve(name + ".yaml"), yaml).toString();
     }
 
-    private static List<String> found(Page page, String words) {
+    static List<String> found(Page page, String words) {
         page.locator("#find").fill(words);
         return page.locator(".card:visible").all().stream()
                 .map(card -> card.getAttribute("href").replace(".html", ""))

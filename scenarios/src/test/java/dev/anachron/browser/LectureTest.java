@@ -104,7 +104,8 @@ class LectureTest {
             assertThat(opened.page().locator(".words-of-step").textContent())
                     .contains("The answer is");
             opened.press("PageUp", "ArrowLeft");
-            assertThat(opened.page().evaluate("Anachron.lesson.number + Anachron.lesson.score()"))
+            assertThat(opened.page()
+                            .evaluate("Anachron.lesson.number + Anachron.lesson.attempt.score()"))
                     .isEqualTo("0");
         }
     }

@@ -80,11 +80,11 @@ class LessonTest {
               const all = selector => Array.from(lesson.root.querySelectorAll(selector));
               const places = new Map();
               let next = Infinity;
-              lesson.chosen.clear();
+              lesson.attempt.own.clear();
               return lesson.plan.steps.flatMap((step, number) => {
                 lesson.show(number);
                 const under = all('.choice').some(one => one.getBoundingClientRect().bottom > next);
-                lesson.chosen.set(number, 0);
+                lesson.attempt.own.set(number, 0);
                 lesson.show(number);
                 next = all('.next')[0].getBoundingClientRect().top;
                 const place = all('.fitted:not([hidden]) .party').map(one => one.style.translate).join();

@@ -2,7 +2,7 @@
 import { make, press } from './elements.js';
 import { onwardLinks } from './lesson.js';
 import { experimentFragment } from './link.js';
-import { copyResults, keepSolution } from './progress.js';
+import { copyResults, isOwnSolution, keepSolution, solvedOf } from './progress.js';
 import { session } from './session.js';
 import { simulator } from './simulator.js';
 
@@ -80,7 +80,7 @@ class Exercises {
   /** The task is beside the editor, and its verdict below the button Run. */
   task(list, exercise, number) {
     const several = this.experiment.original.exercises.length > 1;
-    const item = make(list, 'li');
+    const item = make(list, 'li', solvedOf(this.lesson).includes(number) ? 'solved' : '');
     make(item, 'strong', '', (several ? number + '. ' : '') + exercise.task);
     allowed(item, exercise);
     if (exercise.hint) {
@@ -90,7 +90,7 @@ class Exercises {
     }
     const result = make(this.verdict, 'div', 'attempt');
     const line = make(result, 'p', '', several ? 'Task ' + number + ': ' : '');
-    return { exercise, number, item, state: make(line, 'b', 'state'),
+    return { exercise, number, item, borrowed: false, state: make(line, 'b', 'state'),
       goals: make(result, 'ul', 'goals') };
   }
 
@@ -106,12 +106,13 @@ class Exercises {
       task.state.textContent = 'Checking …';
       task.goals.replaceChildren();
       simulator.attempt(experiment.request(), task.exercise.text, experiment.original.yaml)
-        .then(attempt => {
+        .then(attempt => experimentFragment(experiment).then(changes => {
           if (this.checked === now) {
             this.show(task, attempt);
+            this.keep(task, attempt, '#' + changes);
             this.update();
           }
-        }, failure => {
+        }), failure => {
           if (this.checked === now) {
             task.state.textContent = failure.message;
             this.update();
@@ -135,11 +136,23 @@ class Exercises {
     attempt.outside.forEach(change => {
       make(task.goals, 'li', '', '✕ Undo this change: ' + change);
     });
-    if (attempt.solved) {
+  }
+
+  /**
+   * A solution from a link stays someone else's through every change that still solves the task.
+   *
+   * @param {!Attempt} attempt
+   * @param {string} fragment
+   */
+  keep(task, attempt, fragment) {
+    const own = isOwnSolution(fragment);
+    this.experiment.borrowed = this.experiment.borrowed && !own;
+    task.borrowed = attempt.solved && !own && (task.borrowed || this.experiment.borrowed);
+    if (task.borrowed && task.item.className !== 'solved') {
+      task.state.textContent += ' This solution came with a link, and does not count for you.';
+    } else if (attempt.solved && !task.borrowed) {
       task.item.className = 'solved'; // it stays, since the next task may need another scenario
-    }
-    if (attempt.solved && !this.experiment.borrowed) {
-      experimentFragment(this.experiment).then(changes => keepSolution(this.lesson, task.number, task.exercise.task, '#' + changes));
+      keepSolution(this.lesson, task.number, task.exercise.task, fragment);
     }
   }
 

@@ -3,6 +3,7 @@ import { clusterView } from './cluster.js';
 import { button, make, patch, sketch } from './elements.js';
 import { Film } from './film.js';
 import { inspect } from './inspector.js';
+import { LessonAttempt, NO_CHOICE } from './lesson-attempt.js';
 import { stepDiagram } from './lesson-diagram.js';
 import { StepPlayer } from './lesson-player.js';
 import { copyResults } from './progress.js';
@@ -16,9 +17,11 @@ export class LessonScreen {
    * @param {!Element} parent
    * @param {!Array<!Film>} films
    * @param {!LessonPlan} plan
+   * @param {?LessonAttempt=} attempt null if the steps ask nothing
    */
-  constructor(parent, films, plan) {
+  constructor(parent, films, plan, attempt = null) {
     this.plan = plan;
+    this.attempt = attempt;
     this.root = make(parent, 'div', 'walkthrough');
     this.top = make(this.root, 'div', 'heading');
     this.box = /** @type {!HTMLElement} */ (make(this.root, 'div', 'fitted'));
@@ -29,10 +32,6 @@ export class LessonScreen {
     this.player = new StepPlayer(this.stage);
     this.views = films.map(film => clusterView(this.box, film, this.stage));
     this.number = 0;
-    /** @type {!Map<number, number>} by step, the place of the reader's choice */
-    this.chosen = new Map();
-    /** @type {!Set<number>} the steps whose answers were shown without a choice */
-    this.revealed = new Set();
     this.root.setAttribute('role', 'main');
     this.chart.tabIndex = 0;
     this.root.addEventListener('keydown', event => event.stopPropagation());
@@ -52,10 +51,9 @@ export class LessonScreen {
     event.preventDefault();
     event.stopPropagation();
     if (by > 0 && this.asks()) {
-      this.revealed.add(this.number);
-      this.show(this.number);
+      this.choose(NO_CHOICE);
     } else if (this.number + by >= 0 && this.number + by <= this.plan.steps.length) {
-      this.show(this.number + by);
+      this.go(this.number + by);
     }
   }
 
@@ -66,14 +64,48 @@ export class LessonScreen {
 
   /** @return {boolean} */
   asks() {
-    return Boolean(this.plan.steps[this.number]?.ask) && !this.chosen.has(this.number) && !this.revealed.has(this.number);
+    return Boolean(this.plan.steps[this.number]?.ask) && !this.attempt.chosen().has(this.number);
   }
 
-  /** @return {string} empty if there was no question */
+  /** @return {boolean} */
+  hasScore() {
+    return this.attempt?.linked.size === 0 && this.attempt.score() !== '';
+  }
+
+  /** @return {!Array<!Sketch>} the score that is copied, and its rule */
   score() {
-    const steps = this.plan.steps;
-    const right = steps.filter((step, i) => step.ask && step.choices[this.chosen.get(i)] === step.answer).length;
-    return this.chosen.size === 0 ? '' : `${right} of ${steps.filter(step => step.ask).length}`;
+    const attempt = this.attempt;
+    if (attempt?.linked.size > 0) {
+      return [sketch('h2', {}, `This link predicted ${attempt.count(attempt.linked)}.`), sketch('p', { class: 'rule' }, 'Answers from a link do not count for you.')];
+    }
+    if (!this.hasScore()) {
+      return [];
+    }
+    const now = attempt.count(attempt.own);
+    return [sketch('h2', {}, `You predicted ${attempt.score()}.`), sketch('p', { class: 'rule' },
+      'Only your first answer to each question counts.' + (now === '' || now === attempt.score() ? '' : ` This round was practice: ${now}.`))];
+  }
+
+  /** @return {!Sketch} folded, so that no slip deletes a score */
+  resetting() {
+    const reset = () => {
+      this.attempt.reset();
+      this.show(0);
+    };
+    const reveal = (/** !Event */ event) => setTimeout(() => /** @type {!Element} */ (event.target).parentElement?.scrollIntoView({ block: 'nearest' }));
+    return sketch('details', { class: 'reset' }, [sketch('summary', { onclick: reveal }, 'Reset this score'), sketch('p', {}, [button('Delete it and begin again', reset)])]);
+  }
+
+  /** @param {number} place */
+  choose(place) {
+    this.attempt.answer(this.number, place);
+    this.go(this.number);
+  }
+
+  /** Shows a step that the reader asked for. Opening a link is no such step, and so changes no progress. */
+  go(/** number */ number) {
+    this.attempt?.moveTo(number);
+    this.show(number);
   }
 
   /** @param {number} number */
@@ -95,14 +127,17 @@ export class LessonScreen {
   words() {
     const { ask, answer, choices, term, say, context } = this.step();
     if (this.number === this.plan.steps.length) {
-      return [this.score() === '' ? null : sketch('h2', {}, `You predicted ${this.score()}.`), sketch('p', {}, this.plan.summary),
-        sketch('p', { class: 'ways' }, this.plan.links.slice(1).map(({ href, textContent }) => sketch('a', { key: href, href }, textContent)))];
+      return [...this.score(), sketch('p', {}, this.plan.summary),
+        sketch('p', { class: 'ways' }, this.plan.links.slice(1).map(({ href, textContent }) => sketch('a', { key: href, href }, textContent))),
+        this.hasScore() ? this.resetting() : null];
     }
     if (this.asks()) {
       return [sketch('h2', {}, ask), context ? sketch('p', { key: 'context' }, context) : null];
     }
-    const right = ask && choices[this.chosen.get(this.number)] === answer;
-    const verdict = !this.chosen.has(this.number) ? sketch('h2', {}, `The answer is ‘${answer}’.`)
+    const place = this.attempt?.chosen().get(this.number) ?? NO_CHOICE;
+    const right = ask && choices[place] === answer;
+    const verdict = place === NO_CHOICE ? sketch('h2', {}, `The answer is ‘${answer}’.`)
+      : this.attempt.linked.has(this.number) ? sketch('h2', {}, `The answer is ‘${answer}’. This link chose ‘${choices[place]}’.`)
       : sketch('h2', { class: right ? 'good' : 'bad' }, right ? `✓ ${answer}, as you said.` : `✕ The right answer is ‘${answer}’.`);
     return [ask ? verdict : null, term ? sketch('h2', { class: 'concept' }, term) : null, sketch('p', {}, say)];
   }
@@ -111,18 +146,18 @@ export class LessonScreen {
   buttons() {
     const { number, plan: { steps } } = this;
     const { choices, from, to } = this.step();
-    const back = button('‹ Back', () => this.show(number - 1), { disabled: number === 0 });
-    const choose = (/** number */ place) => {
-      this.chosen.set(number, place);
-      this.show(number);
-    };
+    const back = button('‹ Back', () => this.go(number - 1), { disabled: number === 0 });
     if (this.asks()) {
       // The choices have a row of their own, so that a double click on Next hits none.
-      return [sketch('div', {}, choices.map((choice, place) => button(choice, () => choose(place), { class: 'choice' }))), back];
+      return [sketch('div', {}, choices.map((choice, place) => button(choice, () => this.choose(place), { class: 'choice' }))), back];
     }
+    const yourself = this.attempt?.linked.size > 0 ? button('Answer yourself', () => {
+      this.attempt.linked.clear();
+      this.go(this.attempt.resume());
+    }) : null;
     return number === steps.length
-      ? [back, this.score() === '' ? null : button('Copy my results', copyResults), this.onward()]
-      : [back, from < to ? button('Play again', () => this.show(number)) : null, button('Next', () => this.show(number + 1), { class: 'next' })];
+      ? [back, this.hasScore() ? button('Copy my results', copyResults) : yourself, this.onward()]
+      : [back, from < to ? button('Play again', () => this.show(number)) : null, button('Next', () => this.go(number + 1), { class: 'next' })];
   }
 
   /** @return {void} */

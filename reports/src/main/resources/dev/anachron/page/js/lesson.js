@@ -1,8 +1,9 @@
 // The ways into a lesson: a page with scripted steps, or the questions about a report's runs.
+import { address } from './address.js';
 import { Film } from './film.js';
+import { LessonAttempt } from './lesson-attempt.js';
 import { LessonScreen } from './lesson-screen.js';
 import { atEnd } from './page.js';
-import { keepScore } from './progress.js';
 import { authored, questions } from './questions.js';
 import { session } from './session.js';
 import { Stage } from './stage.js';
@@ -12,30 +13,29 @@ export function onwardLinks() {
   return Array.from(document.querySelector('.lessonlinks')?.querySelectorAll('.onward') ?? []);
 }
 
-/** @param {!LessonScreen} screen */
-function keepScoreAtEnd(screen) {
-  if (screen.number === screen.plan.steps.length && screen.score() !== '') {
-    keepScore(screen.score());
-  }
-}
-
 /**
- * The address keeps the step and the choices: {@code #7&5=0&6=1}.
+ * The address names the step, {@code #7}, and the browser keeps the reader's choices. A link may bring choices, too: {@code #7&5=0&6=1}.
  *
  * @param {!Array<!Film>} films
  * @param {!Array<!LessonStep>} steps
  */
 export function openScript(films, steps) {
   const terms = steps.map(step => step.term).filter(Boolean);
-  const moved = (/** !LessonScreen */ screen) => {
-    keepScoreAtEnd(screen);
-    history.replaceState(null, '', '#' + [screen.number, ...Array.from(screen.chosen, choice => choice.join('='))].join('&'));
+  const open = (/** string */ fragment) => {
+    const attempt = new LessonAttempt(address.file(), document.title, steps);
+    const moved = (/** !LessonScreen */ screen) => address.replace('#' + [screen.number, ...Array.from(attempt.linked, choice => choice.join('='))].join('&'));
+    const [number, ...choices] = /^#\d+(&\d+=\d+)*$/.test(fragment) ? fragment.slice(1).split('&') : [attempt.resume()];
+    if (fragment === '#0') {
+      attempt.renew();
+    }
+    attempt.borrow(choices.map(choice => choice.split('=').map(Number)));
+    session.lesson?.close();
+    session.lesson = new LessonScreen(/** @type {!Element} */ (document.body), films, { title: document.title, steps, moved, leave: null,
+      links: onwardLinks(), summary: terms.length === 0 ? '' : 'New in this lesson: ' + terms.join(' · ') }, attempt);
+    session.lesson.show(Math.min(Number(number), steps.length));
   };
-  const [number, ...choices] = /^#\d+(&\d+=\d+)*$/.test(location.hash) ? location.hash.slice(1).split('&') : ['0'];
-  session.lesson = new LessonScreen(/** @type {!Element} */ (document.body), films, { title: document.title, steps, moved, leave: null,
-    links: onwardLinks(), summary: terms.length === 0 ? '' : 'New in this lesson: ' + terms.join(' · ') });
-  session.lesson.chosen = new Map(choices.map(choice => choice.split('=').map(Number)));
-  session.lesson.show(Math.min(Number(number), steps.length));
+  address.onChange(open);
+  open(address.fragment());
 }
 
 /**
@@ -60,6 +60,28 @@ function stepsOf(stage) {
     })];
 }
 
+/** @return {!Film} the one about which a course asks */
+function lessonFilm(/** !Stage */ stage) {
+  return stage.films.find(film => authored(film).length > 0) || stage.films.find(film => film.story.length > 0) || stage.films[0];
+}
+
+/**
+ * Only a course's own questions are kept under the name of their page, since all reports have the same name, and a variant or a
+ * change brings other questions.
+ *
+ * @param {!Stage} stage
+ * @param {!Array<!LessonStep>} steps
+ * @return {!LessonAttempt}
+ */
+function attemptAt(stage, steps) {
+  if (document.querySelector('.lessonlinks') && stage.film === lessonFilm(stage) && (session.experiment?.isOriginal() ?? true)) {
+    return new LessonAttempt(address.file(), document.title, steps);
+  }
+  const { variant, again } = stage.film;
+  return new LessonAttempt([address.file(), document.title, variant, ...again.sets, ...steps.map(step => step.answer ?? '')].join(' '),
+    `${document.title} (${variant})`, steps);
+}
+
 /** @return {void} */
 function closeLesson() {
   session.lesson?.close();
@@ -77,10 +99,12 @@ export function toggleLesson() {
   }
   stage.play(false);
   document.documentElement.classList.add('covered');
+  const steps = stepsOf(stage);
+  const attempt = attemptAt(stage, steps);
   session.lesson = new LessonScreen(/** @type {!Element} */ (document.body), stage.films, {
-    title: document.querySelector('h1').textContent, steps: stepsOf(stage), moved: keepScoreAtEnd, leave: toggleLesson,
-    links: onwardLinks(), summary: document.querySelector('header.answer .lead')?.textContent.trim() ?? '' });
-  session.lesson.show(0);
+    title: document.querySelector('h1').textContent, steps, moved: () => {}, leave: toggleLesson,
+    links: onwardLinks(), summary: document.querySelector('header.answer .lead')?.textContent.trim() ?? '' }, attempt);
+  session.lesson.show(attempt.resume());
 }
 
 /**
@@ -97,10 +121,9 @@ export function offerLesson(stage, signal) {
   if (document.documentElement.classList.contains('covered')) {
     restart();
   }
-  addEventListener('hashchange', event => {
-    // The player may have written its moment into the address meanwhile.
-    if (/** @type {!HashChangeEvent} */ (event).newURL.endsWith('#predict')) {
+  address.onChange(fragment => {
+    if (fragment === '#predict') {
       restart();
     }
-  }, { signal });
+  }, signal);
 }

@@ -1,4 +1,6 @@
 // The search of the manual. It is the only script of its pages, beside the index in sections.js.
+import { address } from './address.js';
+import { searchWords, stemOf } from './stems.js';
 
 const EXCERPT_BEFORE = 60;
 const EXCERPT_LENGTH = 220;
@@ -16,10 +18,7 @@ const root = document.body.getAttribute('data-root') || '';
  * @return {!Array<string>}
  */
 function terms(query) {
-  return query.toLowerCase().split(/[^0-9a-z\u00c0-\u1fff]+/).filter(Boolean).map(word => {
-    const stem = word.replace(/^(.{4,}?)(ies|ied|ing|es|ed|e|y)$/, '$1').replace(/(..[^s])s$/, '$1');
-    return stem.split('').join('-?') + '[a-z]*';
-  });
+  return searchWords(query).map(word => stemOf(word).split('').join('-?') + (word.length > 1 ? '[a-z]*' : '\\b'));
 }
 
 /**
@@ -126,7 +125,7 @@ function show() {
 
 /** Marks the words in the section that a result led to, and scrolls to the first, since tables can be long. */
 function markSection() {
-  const wanted = terms(new URLSearchParams(location.search).get('mark') || '');
+  const wanted = terms(address.parameter('mark'));
   const heading = article.querySelector(':target');
   if (wanted.length === 0 || !heading) {
     return;
@@ -166,7 +165,7 @@ document.addEventListener('keydown', event => {
 // A link within this page loads nothing, so the article must come back before the browser scrolls to it.
 document.addEventListener('click', event => {
   const link = /** @type {?HTMLAnchorElement} */ (/** @type {!Element} */ (event.target).closest('a'));
-  if (link && link.pathname === location.pathname) {
+  if (link && address.isHere(link)) {
     results.hidden = true;
     article.hidden = false;
   }

@@ -1,10 +1,13 @@
 // What a student has done, as this browser remembers it.
+import { address } from './address.js';
 import { copyText } from './page.js';
 
 /** This key stores the numbers of each lesson's solved exercises. */
 const SOLVED = 'anachron-solved';
-/** This key stores each task's result, with the link that shows it. */
+/** This key stores each task's result, with the link that shows it, the latest last. */
 const RESULTS = 'anachron-results';
+/** This key stores each lesson's answers, and where the reader left it. */
+const LESSONS = 'anachron-lessons';
 /** A browser may refuse to remember anything; then results last as long as the page. */
 const unsaved = new Map();
 
@@ -22,16 +25,25 @@ function read(key) {
 
 /**
  * @param {string} key
- * @param {string} name
- * @param {*} value
+ * @param {!Object} all
  */
-function put(key, name, value) {
-  const all = { ...read(key), [name]: value };
+function write(key, all) {
   try {
     localStorage.setItem(key, JSON.stringify(all));
+    unsaved.delete(key);
   } catch (failure) {
     unsaved.set(key, all);
   }
+}
+
+/**
+ * @param {string} key
+ * @param {string} name
+ * @param {*} value undefined deletes it
+ */
+function put(key, name, value) {
+  const others = Object.entries(read(key)).filter(([other]) => other !== name);
+  write(key, Object.fromEntries(value === undefined ? others : [...others, [name, value]]));
 }
 
 /**
@@ -51,19 +63,62 @@ export function solvedOf(lesson) {
  */
 export function keepSolution(lesson, number, title, fragment) {
   put(SOLVED, lesson, Array.from(new Set([...solvedOf(lesson), number])));
-  put(RESULTS, `${lesson} ${number}`, { title, text: 'solved', link: location.pathname.split('/').pop() + fragment });
+  put(RESULTS, `${lesson} ${number}`, { title, text: 'solved', link: address.file() + fragment });
+}
+
+/** @return {!Array<string>} the fragments of the solutions that were found on this page, the latest last */
+function ownSolutions() {
+  const page = address.file();
+  return Object.values(read(RESULTS)).map(result => String(result?.link)).filter(link => link.startsWith(page + '#')).map(link => link.slice(page.length));
+}
+
+/** Tells whether a fragment is a solution that this browser has stored. */
+export function isOwnSolution(/** string */ fragment) {
+  return ownSolutions().includes(fragment);
+}
+
+/** An exercise opens with its latest solution, unless the address or an earlier visit of this entry says otherwise. */
+export function reopenSolution() {
+  const latest = ownSolutions().pop();
+  if (latest && address.fragment() === '' && Object.keys(address.notes()).length === 0) {
+    address.replace(latest, { 'reopened': true });
+  }
 }
 
 /**
- * Only the first score counts, since the answers are known afterwards.
- *
+ * @param {string} name
+ * @return {!StoredLesson}
+ */
+export function lessonOf(name) {
+  const { step, finished, round, first } = Object(read(LESSONS)[name]);
+  return { step: Number.isInteger(step) && step > 0 ? step : 0, finished: finished === true, round: Object(round), first: Object(first) };
+}
+
+/**
+ * @param {string} name
+ * @param {!Object} changes some fields of a {@link StoredLesson}
+ */
+export function keepLesson(name, changes) {
+  put(LESSONS, name, { ...lessonOf(name), ...changes });
+}
+
+/**
+ * @param {string} name
+ * @param {string} title
  * @param {string} text
  */
-export function keepScore(text) {
-  const page = location.pathname.split('/').pop();
-  if (!resultOf(page)) {
-    put(RESULTS, page, { title: document.title, text, link: '' });
-  }
+export function keepScore(name, title, text) {
+  put(RESULTS, name, { title, text, link: '' });
+}
+
+/** @param {string} name */
+export function forgetLesson(name) {
+  [LESSONS, RESULTS].forEach(key => put(key, name, undefined));
+}
+
+/** @return {void} */
+export function forgetAll() {
+  [LESSONS, RESULTS, SOLVED].forEach(key => write(key, {}));
 }
 
 /**
@@ -74,20 +129,24 @@ export function resultOf(name) {
   return read(RESULTS)[name];
 }
 
-/** Tells whether a fragment is a solution that this browser has stored. */
-export function isOwnSolution(/** string */ fragment) {
-  return Object.values(read(RESULTS)).some(result => result?.link === location.pathname.split('/').pop() + fragment);
+/** @return {!Array<string>} in the order of the course; those that it lacks come last */
+function inOrder(/** !Array<string> */ names) {
+  const order = document.querySelector('[data-order]')?.getAttribute('data-order').split(' ') ?? [];
+  const place = (/** string */ name) => order.indexOf(name.split(' ')[0]) + 1 || order.length + 1;
+  return names.sort((a, b) => place(a) - place(b) || a.localeCompare(b, 'en', { numeric: true }));
 }
 
 /** @return {string} links to files are relative, since the lecturer's folder is elsewhere */
 export function resultsText() {
   const results = read(RESULTS);
-  const base = location.protocol === 'file:' ? '' : new URL('.', location.href).href;
-  const withoutLink = Object.keys(read(SOLVED)).flatMap(lesson => solvedOf(lesson).map(number => `${lesson} ${number}`))
-    .filter(name => !results[name]).map(name => name + ': solved');
-  const text = [...Object.values(results).map(({ title, text, link }) => `${title}: ${text}` + (link ? '\n' + base + link : '')), ...withoutLink]
-    .join('\n');
-  return text === '' ? 'No results yet.' : text + (base === '' ? "\nTo open a link, put it in the place of 'index.html' in the address of your own copy of the course." : '');
+  const base = address.folder();
+  const solved = Object.keys(read(SOLVED)).flatMap(lesson => solvedOf(lesson).map(number => `${lesson} ${number}`));
+  const all = inOrder(Array.from(new Set([...Object.keys(results), ...solved]))).map(name => results[name] || { title: name, text: 'solved', link: '' });
+  const lines = all.map(({ title, text, link }) => `${title}: ${text}` + (link ? '\n' + base + link : ''));
+  if (base === '' && all.some(result => result.link)) {
+    lines.push("To open a link, put it in the place of 'index.html' in the address of your own copy of the course.");
+  }
+  return lines.join('\n') || 'No results yet.';
 }
 
 /** @param {?Event} event the click on a button */

@@ -160,8 +160,9 @@ public final class SiteCommand extends Subcommand {
                                     + script.getValue().title() + "' misses its expectations.");
                 }
             }
-            for (var file :
-                    Manual.files(ManualSources.shipped(), Version.text()).entrySet()) {
+            for (var file : Manual.inSite(
+                            ManualSources.shipped(), Version.text(), map.lessonLinks())
+                    .entrySet()) {
                 folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
             }
             if (syllabus == null) {

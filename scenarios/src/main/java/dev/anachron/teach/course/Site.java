@@ -205,7 +205,9 @@ public final class Site {
                         .filter(advice -> !chapters.isEmpty())
                         .toList(),
                 TextbookClaims.about(entries),
-                SiteView.families(entries));
+                SiteView.families(entries),
+                map.topics(),
+                map.order());
     }
 
     /** Lessons whose scenario is not in the site are left out. */

@@ -6,9 +6,11 @@ import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.page.LessonLinks;
 import dev.anachron.page.SiteView;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The pages that a site will have. They are known before any run, so that each page can link to
@@ -66,10 +68,59 @@ public record SiteMap(
                         lesson,
                         done == 0 ? practice : "",
                         done < attacks.size() ? attacks.get(done) : "",
-                        next);
+                        next,
+                        order());
             }
         }
         return LessonLinks.NONE;
+    }
+
+    /** By scenario, the link to its lesson. */
+    public Map<String, SiteView.Link> lessonLinks() {
+        Map<String, SiteView.Link> links = new TreeMap<>();
+        int number = 0;
+        for (Lesson lesson : lessons()) {
+            links.putIfAbsent(
+                    lesson.scenario(),
+                    new SiteView.Link("Open lesson " + ++number, addressOf(lesson)));
+        }
+        return links;
+    }
+
+    /** The names under which browsers keep results, in the order of the course: lesson, report, exercises, "Break it". */
+    List<String> order() {
+        List<String> names = new ArrayList<>();
+        for (Lesson lesson : lessons()) {
+            String scenario = lesson.scenario();
+            names.addAll(List.of(lessonPage(scenario), page(scenario), scenario));
+            challenges.stream()
+                    .filter(one -> one.challenge().scenario().equals(scenario))
+                    .forEach(one -> names.add(one.name()));
+        }
+        return names;
+    }
+
+    /** By scenario, the words with which the course teaches it or asks about it. */
+    Map<String, String> topics() {
+        Map<String, String> topics = new TreeMap<>();
+        BiConsumer<String, String> add = (scenario, words) ->
+                topics.merge(scenario, words, (some, more) -> some + " " + more);
+        for (Lesson lesson : lessons()) {
+            add.accept(lesson.scenario(), lesson.teaches());
+            LessonScript script = scripts.get(lesson.scenario());
+            if (script != null) {
+                add.accept(lesson.scenario(), script.title());
+                script.steps().stream()
+                        .filter(step -> !step.term().isEmpty())
+                        .forEach(step ->
+                                add.accept(lesson.scenario(), step.term() + " " + step.say()));
+            }
+            for (Syllabus.Question asked : lesson.questions()) {
+                boolean proven = scenarios.contains(asked.scenario());
+                add.accept(proven ? asked.scenario() : lesson.scenario(), asked.ask());
+            }
+        }
+        return topics;
     }
 
     private List<String> challengesOf(Lesson lesson) {

@@ -8,18 +8,22 @@ import dev.anachron.teach.manual.Markdown.Section;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.commonmark.node.Code;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
+import org.commonmark.node.Paragraph;
 import org.commonmark.node.Text;
 
 /** Renders the manual: pages, pictures, examples and the index for the search. It needs no server. */
 public final class Manual {
     private final ManualSources sources;
     private final String version;
+    private final boolean inSite;
+    private final Map<String, SiteView.Link> lessons;
     private final List<ManualPage.Group> navigation;
     private final SortedMap<String, Content> files = new TreeMap<>();
     private final JsonArray index = new JsonArray();
@@ -27,7 +31,13 @@ public final class Manual {
     /** The paths that need a page. */
     private final Deque<String> pending = new ArrayDeque<>();
 
-    private Manual(ManualSources sources, String version) {
+    private Manual(
+            ManualSources sources,
+            String version,
+            boolean inSite,
+            Map<String, SiteView.Link> lessons) {
+        this.inSite = inSite;
+        this.lessons = lessons;
         this.sources = sources;
         this.version = version;
         this.navigation = Navigation.of(sources);
@@ -35,7 +45,17 @@ public final class Manual {
 
     /** All files, by their paths in the manual's folder; {@code index.html} is the README. */
     public static SortedMap<String, Content> files(ManualSources sources, String version) {
-        return new Manual(sources, version).render();
+        return new Manual(sources, version, false, Map.of()).render();
+    }
+
+    /**
+     * The same files for the manual's folder in a site, with links to its course.
+     *
+     * @param lessons by scenario, with their addresses in the site
+     */
+    public static SortedMap<String, Content> inSite(
+            ManualSources sources, String version, Map<String, SiteView.Link> lessons) {
+        return new Manual(sources, version, true, lessons).render();
     }
 
     private SortedMap<String, Content> render() {
@@ -72,7 +92,7 @@ public final class Manual {
         boolean example = sources.isFile(path) && !ManualSources.isMarkdown(path);
         String download = example ? ManualSources.copy(path) : "";
         ManualPage page = new ManualPage(
-                version, file, title, navigation, headings, markdown.html(), download);
+                version, file, title, navigation, headings, markdown.html(), download, inSite);
         files.put(file, Content.of(page.html()));
     }
 
@@ -91,15 +111,29 @@ public final class Manual {
     }
 
     private void redirectLinks(Markdown markdown, String path, String root) {
-        for (Image image : markdown.all(Image.class)) {
-            Target.of(path, image.getDestination())
-                    .ifPresent(target ->
-                            image.setDestination(root + ManualSources.copy(target.path())));
-        }
         for (Link link : markdown.all(Link.class)) {
             Target.of(path, link.getDestination())
                     .ifPresent(target -> redirect(link, target, root));
         }
+        for (Image image : markdown.all(Image.class)) {
+            Target.of(path, image.getDestination()).ifPresent(target -> {
+                image.setDestination(root + ManualSources.copy(target.path()));
+                linkLesson(image, target, root);
+            });
+        }
+    }
+
+    /** A picture of the gallery has the name of its scenario. */
+    private void linkLesson(Image image, Target picture, String root) {
+        lessons.forEach((scenario, lesson) -> {
+            if (picture.path().equals("docs/pictures/gallery/" + scenario + ".svg")) {
+                Link link = new Link(root + "../" + lesson.address(), null);
+                link.appendChild(new Text(lesson.name()));
+                Paragraph paragraph = new Paragraph();
+                paragraph.appendChild(link);
+                image.getParent().insertAfter(paragraph);
+            }
+        });
     }
 
     private void redirect(Link link, Target target, String root) {

@@ -14,8 +14,10 @@ import org.commonmark.node.HardLineBreak;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Node;
+import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
@@ -75,6 +77,9 @@ final class Markdown {
                     } else if (node instanceof Code code
                             && code.getLiteral().length() <= SHORT_CODE) {
                         attributes.put("class", "short");
+                    } else if (node instanceof Paragraph && node.getFirstChild() instanceof Image) {
+                        attributes.put("class", "picture");
+                        attributes.put("tabindex", "0");
                     }
                 })
                 .build()

@@ -77,8 +77,11 @@ class SiteTest {
         site(folder.resolve("other"), "lost-update", own, "--seed", "5");
         ManualFiles.main(new String[] {folder.resolve("package/manual").toString()});
         SortedMap<String, String> manual = content(folder.resolve("package"));
+        SortedMap<String, String> unlinked = content(folder.resolve("one"));
+        unlinked.replaceAll((file, text) -> text.replaceAll(
+                "<a class=\"course\".*?</a>|<p><a [^>]*>Open lesson 1</a></p>\n", ""));
+        assertThat(unlinked).containsAllEntriesOf(manual);
         assertThat(content(folder.resolve("one")))
-                .containsAllEntriesOf(manual)
                 .isEqualTo(content(folder.resolve("other")))
                 .containsKeys(
                         "index.html",

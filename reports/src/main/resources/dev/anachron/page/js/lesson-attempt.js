@@ -1,0 +1,113 @@
+// A reader's way through one lesson. The first answer to each question counts, and answers from a link never do.
+import { forgetLesson, keepLesson, keepScore, lessonOf, resultOf } from './progress.js';
+
+/** Takes the place of a choice if the answer was shown without one. */
+export const NO_CHOICE = -1;
+
+export class LessonAttempt {
+  /**
+   * @param {string} name under which the browser keeps it
+   * @param {string} title
+   * @param {!Array<!LessonStep>} steps
+   */
+  constructor(name, title, steps) {
+    this.name = name;
+    this.title = title;
+    this.steps = steps;
+    /** @type {!Map<number, number>} by step, the place of a choice that came with a link */
+    this.linked = new Map();
+    /** @type {!Map<number, number>} by step, the place of the reader's choice in this round */
+    this.own = new Map();
+    const { round } = lessonOf(name);
+    steps.forEach((step, number) => {
+      const choice = round[this.key(number)];
+      if (step.ask && (choice === null || step.choices.includes(choice))) {
+        this.own.set(number, step.choices.indexOf(choice));
+      }
+    });
+  }
+
+  /** @return {string} names a question by its words too, since the author may change the lesson later */
+  key(/** number */ number) {
+    return number + ' ' + this.steps[number].ask;
+  }
+
+  /** After a finished round, the questions are asked again. */
+  renew() {
+    if (lessonOf(this.name).finished) {
+      this.own.clear();
+    }
+  }
+
+  /** @return {number} the step at which the reader left, or the first of a new round */
+  resume() {
+    const { step, finished } = lessonOf(this.name);
+    this.renew();
+    return finished || step >= this.steps.length ? 0 : step;
+  }
+
+  /** @param {!Array<!Array<number>>} choices pairs of step and place, which may be garbled */
+  borrow(choices) {
+    this.linked = new Map(choices.filter(([number, place]) => this.steps[number]?.ask && place < this.steps[number].choices.length));
+  }
+
+  /** @return {!Map<number, number>} the choices on the cards */
+  chosen() {
+    return new Map([...this.own, ...this.linked]);
+  }
+
+  /** @return {string} empty without a choice */
+  count(/** !Map<number, number> */ chosen) {
+    return Array.from(chosen.values()).some(place => place !== NO_CHOICE)
+      ? this.outOfAll(number => this.steps[number].choices[chosen.get(number)] === this.steps[number].answer) : '';
+  }
+
+  /** @return {string} */
+  outOfAll(/** function(number): boolean */ isRight) {
+    const questions = Array.from(this.steps.keys()).filter(number => this.steps[number].ask);
+    return `${questions.filter(isRight).length} of ${questions.length}`;
+  }
+
+  /** @return {string} the score that is copied; empty if there is none yet */
+  score() {
+    return resultOf(this.name)?.text ?? '';
+  }
+
+  /**
+   * @param {number} number
+   * @param {number} place
+   */
+  answer(number, place) {
+    this.own.set(number, place);
+    const { first } = lessonOf(this.name);
+    // A score without its answers is from an earlier release, and is final.
+    const open = this.score() === '' || Object.keys(first).length > 0;
+    if (open && place !== NO_CHOICE && !(this.key(number) in first)) {
+      const { choices, answer } = this.steps[number];
+      keepLesson(this.name, { first: { ...first, [this.key(number)]: choices[place] === answer } });
+    }
+  }
+
+  /** Remembers the step to which the reader went, and at the end the score. */
+  moveTo(/** number */ number) {
+    const { first, finished, round: before } = lessonOf(this.name);
+    const round = Object.fromEntries(Array.from(this.own, ([step, place]) => [this.key(step), this.steps[step].choices[place] ?? null]));
+    if (this.linked.size > 0) {
+      keepLesson(this.name, { round });
+      return;
+    }
+    const ends = number === this.steps.length;
+    // Looking back at the cards of a finished round begins no new one.
+    const looksBack = finished && JSON.stringify(round) === JSON.stringify(before);
+    keepLesson(this.name, { step: number, round, finished: ends || looksBack });
+    if (ends && this.steps.some((step, i) => step.ask && this.key(i) in first)) {
+      keepScore(this.name, this.title, this.outOfAll(i => first[this.key(i)] === true));
+    }
+  }
+
+  /** @return {void} */
+  reset() {
+    this.own.clear();
+    forgetLesson(this.name);
+  }
+}
