@@ -59,8 +59,7 @@ class LinkTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"a.watch", ".remedies a[aria-current]"})
+    @ValueSource(strings = {"a.watch", ".remedies a[aria-current]"})
     void aLinkWithinThePageKeepsTheChanges(String link, Screen screen) {
         try (Opened opened = screen.running(screen.pages().dethroned(), "#variant-2@2.5s" + CHANGES)
                 .rested()) {
