@@ -22,7 +22,7 @@ export class LessonAttempt {
     steps.forEach((step, number) => {
       const choice = round[this.key(number)];
       if (step.ask && (choice === null || step.choices.includes(choice))) {
-        this.own.set(number, step.choices.indexOf(choice));
+        this.own.set(number, choice === null ? NO_CHOICE : step.choices.indexOf(choice));
       }
     });
   }

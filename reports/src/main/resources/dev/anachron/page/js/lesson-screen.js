@@ -92,7 +92,7 @@ export class LessonScreen {
       this.attempt.reset();
       this.show(0);
     };
-    const reveal = (/** !Event */ event) => setTimeout(() => /** @type {!Element} */ (event.target).parentElement?.scrollIntoView({ block: 'nearest' }));
+    const reveal = () => setTimeout(() => this.card.querySelector('.reset')?.scrollIntoView({ block: 'nearest' }));
     return sketch('details', { class: 'reset' }, [sketch('summary', { onclick: reveal }, 'Reset this score'), sketch('p', {}, [button('Delete it and begin again', reset)])]);
   }
 
