@@ -77,9 +77,12 @@ class TakeOverTest {
             assertThat(page.locator(".walkthrough .concept").textContent())
                     .isEqualTo("Your setting stops your attack. Watch this one.");
             assertThat(page.locator(".takeover > .controls").isVisible()).isFalse();
+            StringBuilder cards = new StringBuilder();
             while (page.locator(".walkthrough .ways").count() == 0) {
+                cards.append(page.locator(".words-of-step").textContent());
                 page.locator(".walkthrough .next").click();
             }
+            assertThat(cards).contains("c2 asks n3: read x.").doesNotContain("asks:");
             assertThat(page.locator(".walkthrough [data-party=c2]").textContent())
                     .contains("got old 1");
             assertThat(page.locator(".words-of-step").textContent())
@@ -101,6 +104,10 @@ class TakeOverTest {
             assertThat(progress(opened)).isEqualTo("solved");
             assertThat(page.locator(".progress").textContent()).doesNotContain("came with a link");
             assertThat(page.title()).doesNotContain("seed");
+
+            page.navigate("about:blank");
+            page.navigate(link.replaceFirst("#.*", ""));
+            assertThat(progress(opened)).isEqualTo("solved");
 
             page.evaluate("localStorage.clear()");
             page.navigate("about:blank");

@@ -10,7 +10,7 @@ import { filmTexts, momentText, readFilms } from './film.js';
 import { interiorOf } from './interior.js';
 import { openScript } from './lesson.js';
 import { place } from './place.js';
-import { resultsText } from './progress.js';
+import { reopenSolution, resultsText } from './progress.js';
 import { questions } from './questions.js';
 import { session } from './session.js';
 import { forWindows } from './shell.js';
@@ -28,6 +28,7 @@ window['Anachron'] = Object.assign(session, { Stage, addStory, clusterView, film
 if (document.querySelector('main.site')) {
   startCatalogue();
 }
+reopenSolution();
 preparePage();
 readFilms(filmTexts()).then(films => {
   const steps = document.querySelector('script[data-steps]');

@@ -3,6 +3,14 @@ import { Film } from './film.js';
 import { LessonScreen } from './lesson-screen.js';
 import { TakeOver } from './takeover.js';
 
+/** @return {string} who asks which server, and for what */
+function request(/** !Film */ film, /** number */ row) {
+  const { client, call } = film.operations;
+  const { from, to } = film.messages;
+  const message = from.findIndex((sender, one) => sender === client[row] && film.operationOf(one) === row);
+  return `${film.name(client[row])} asks${message < 0 ? '' : ' ' + film.name(to[message])}: ${film.word(call[row])}.`;
+}
+
 /**
  * @param {!Film} film
  * @param {number} from
@@ -11,10 +19,10 @@ import { TakeOver } from './takeover.js';
  */
 function happenings(film, from, to) {
   const within = (/** number */ nanos) => from < nanos && nanos <= to;
-  const { invoked, client, call } = film.operations;
+  const { invoked } = film.operations;
   return [...film.faults.filter(fault => within(fault.atNanos)).map(fault => `A fault begins: ${fault.what}.`),
     ...film.faults.filter(fault => fault.atNanos < fault.untilNanos && within(fault.untilNanos)).map(fault => `A fault ends: ${fault.what}.`),
-    ...Array.from(invoked.keys()).filter(row => within(invoked[row])).slice(0, 2).map(row => `${film.name(client[row])} asks: ${film.word(call[row])}.`)].join(' ');
+    ...Array.from(invoked.keys()).filter(row => within(invoked[row])).slice(0, 2).map(row => request(film, row))].join(' ');
 }
 
 /**
