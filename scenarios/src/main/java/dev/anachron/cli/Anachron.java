@@ -33,6 +33,7 @@ import dev.anachron.cli.teach.SiteCommand;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.plugin.Safeguards;
 import dev.anachron.plugin.UnusableProtocolException;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.result.InputFiles;
@@ -227,11 +228,18 @@ final class Anachron {
     private int execute(ParseResult parsed) {
         CommandLine last =
                 parsed.asCommandLineList().get(parsed.asCommandLineList().size() - 1);
+        Safeguards safeguards = new Safeguards.None();
+        if (last.getCommand() instanceof GradeCommand grade) {
+            Integer helped = CommandLine.executeHelpRequest(parsed);
+            if (helped != null) {
+                return helped;
+            }
+            safeguards = grade.safeguards(last);
+        }
         OwnProtocols known;
         try {
-            known = OwnProtocols.from(own, ownArguments);
+            known = OwnProtocols.from(own, ownArguments, safeguards);
         } catch (UnusableProtocolException e) {
-
             if (last.getCommand() instanceof GradeCommand grade && !e.isOfMachine()) {
                 grade.giveNoPoints(String.valueOf(e.getMessage()));
             }

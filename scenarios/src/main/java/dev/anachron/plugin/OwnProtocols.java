@@ -14,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,10 @@ public final class OwnProtocols implements AutoCloseable {
 
     private final List<String> arguments;
 
-    private OwnProtocols(List<String> arguments) {
+    private final Safeguards safeguards;
+
+    private OwnProtocols(List<String> arguments, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.arguments = List.copyOf(arguments);
     }
 
@@ -105,7 +109,14 @@ public final class OwnProtocols implements AutoCloseable {
     /** Loads the protocols from these jars, folders and source files, with arguments for the program among them. */
     public static OwnProtocols from(List<Path> places, List<String> arguments)
             throws UnusableProtocolException {
-        OwnProtocols own = new OwnProtocols(arguments);
+        return from(places, arguments, new Safeguards.None());
+    }
+
+    /** The same for code that may be a student's. */
+    public static OwnProtocols from(
+            List<Path> places, List<String> arguments, Safeguards safeguards)
+            throws UnusableProtocolException {
+        OwnProtocols own = new OwnProtocols(arguments, safeguards);
         if (places.isEmpty()) {
             return own;
         }
@@ -148,14 +159,18 @@ public final class OwnProtocols implements AutoCloseable {
     }
 
     private void load(List<Path> places) throws UnusableProtocolException {
+        boolean onlySources = safeguards instanceof Safeguards.Secret;
         for (Path given : places) {
-            Path submission = SourceZip.unpacked(given);
+            if (onlySources && Files.exists(given, LinkOption.NOFOLLOW_LINKS)) {
+                Submission.files(given); // refuses links before anything follows one
+            }
+            Path submission = SourceZip.unpacked(given, onlySources);
             try {
-                Path place = Submission.codeIn(submission);
+                Path place = Submission.codeIn(submission, onlySources);
                 code.add(place);
                 Program program = Program.in(place);
                 if (program != null) {
-                    add(place, protocolOf(place, program.with(arguments)));
+                    add(place, protocolOf(submission, place, program));
                 } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
                     throw new UnusableProtocolException(place, "it is given twice");
                 } else {
@@ -175,7 +190,15 @@ public final class OwnProtocols implements AutoCloseable {
     private void addJava(Path place, Path folder) throws UnusableProtocolException {
         JavaProgramClasses program;
         try {
-            program = place.toString().endsWith(SOURCE) ? JavaProgramClasses.in(folder) : null;
+            boolean isSource = place.toString().endsWith(SOURCE);
+            if (isSource && !(safeguards instanceof Safeguards.None)) {
+                AllowedCode.check(place, folder);
+            } else if (safeguards instanceof Safeguards.Secret) {
+                throw new UnusableProtocolException(
+                        place,
+                        "it is no program and no source file; hand in the source, since jars and classes need --trusted");
+            }
+            program = isSource ? JavaProgramClasses.in(folder) : null;
         } catch (IOException | MisbehavedProgramException e) {
             throw new UnusableProtocolException(place, String.valueOf(e.getMessage()));
         }
@@ -199,11 +222,13 @@ public final class OwnProtocols implements AutoCloseable {
         }
     }
 
-    private static ProgramProtocol protocolOf(Path place, Program program)
+    private ProgramProtocol protocolOf(Path submission, Path place, Program program)
             throws UnusableProtocolException {
         try {
-            return new ProgramProtocol(program);
-        } catch (MissingToolException e) {
+            return safeguards instanceof Safeguards.Secret secret && program.isProcess()
+                    ? ConfinedCopy.of(submission, place, arguments, secret)
+                    : new ProgramProtocol(program.with(arguments));
+        } catch (MissingToolException | IOException e) {
             throw UnusableProtocolException.ofMachine(place, String.valueOf(e.getMessage()));
         } catch (MisbehavedProgramException e) {
             throw new UnusableProtocolException(place, String.valueOf(e.getMessage()));

@@ -16,18 +16,22 @@ final class SourceZip {
     private SourceZip() {}
 
     /** A temporary folder for a zip of sources, also one alone in a folder; otherwise the place itself. */
-    static Path unpacked(Path place) throws UnusableProtocolException {
+    static Path unpacked(Path place, boolean evenWithClasses) throws UnusableProtocolException {
         String[] names = place.toFile().list((folder, name) -> !name.startsWith("."));
         Path file = names != null && names.length == 1 ? place.resolve(names[0]) : place;
-        if (!Files.isRegularFile(file) || !file.toString().matches("(?i).*\\.zip")) {
+        if (!Files.isRegularFile(file) || !isNamedLikeOne(file)) {
             return place;
         }
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             boolean hasClasses = zip.stream().anyMatch(one -> one.getName().endsWith(".class"));
-            return hasClasses ? place : unpack(zip);
+            return hasClasses && !evenWithClasses ? place : unpack(zip);
         } catch (IOException | IllegalArgumentException e) {
             throw new UnusableProtocolException(place, "it cannot be unpacked: " + e.getMessage());
         }
+    }
+
+    static boolean isNamedLikeOne(Path file) {
+        return file.toString().matches("(?i).*\\.zip");
     }
 
     private static Path unpack(ZipFile zip) throws IOException {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,16 +22,45 @@ final class Submission {
 
     private Submission() {}
 
-    /** The place itself, unless it is a folder of sources. */
-    static Path codeIn(Path place) throws UnusableProtocolException {
+    /** Its plain files. It refuses links, which could lead to the lab or to another student. */
+    static List<Path> files(Path place) throws UnusableProtocolException {
+        try (Stream<Path> all = Files.walk(place)) {
+            List<Path> files = new ArrayList<>();
+            for (Path file : all.toList()) {
+                // A Python environment has links of its own. Only a zip would be opened there.
+                if (isIgnored(place, file) && !SourceZip.isNamedLikeOne(file)) {
+                    continue;
+                } else if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    files.add(file);
+                } else if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                    throw new UnusableProtocolException(
+                            place,
+                            "'" + file.getFileName()
+                                    + "' is a link or a special file; hand in the file itself");
+                }
+            }
+            return files;
+        } catch (IOException | UncheckedIOException e) {
+            throw new UnusableProtocolException(place, "it cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static boolean isIgnored(Path place, Path file) {
+        return place.relativize(file).toString().matches("(?s)(.*[/\\\\])?(\\.|__MACOSX|venv).*");
+    }
+
+    /**
+     * The place itself, unless it is a folder of sources.
+     *
+     * @param onlySources whether to pass over classes and jars, such as those that an editor has left
+     */
+    static Path codeIn(Path place, boolean onlySources) throws UnusableProtocolException {
         if (!Files.isDirectory(place) || Program.in(place) != null) {
             return place;
         }
         try (Stream<Path> all = Files.walk(place.resolve("."), DEPTH)) {
             List<Path> files = all.filter(Files::isRegularFile)
-                    .filter(file -> !place.relativize(file)
-                            .toString()
-                            .matches("(.*[/\\\\])?(\\.|__MACOSX|venv).*"))
+                    .filter(file -> !isIgnored(place, file))
                     .map(Path::normalize)
                     .sorted()
                     .toList();
@@ -37,7 +68,9 @@ final class Submission {
                 throw new UnusableProtocolException(
                         place, "it is empty; expected a program, or classes");
             }
-            if (files.stream().anyMatch(file -> file.toString().matches(".*\\.(class|jar)"))) {
+            if (!onlySources
+                    && files.stream()
+                            .anyMatch(file -> file.toString().matches(".*\\.(class|jar)"))) {
                 return place;
             }
             List<Path> sources = files.stream()

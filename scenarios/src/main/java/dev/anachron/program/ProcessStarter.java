@@ -5,6 +5,7 @@ import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.language.ForkServer;
 import dev.anachron.program.language.NodeJsRandom;
+import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.OrphanProcesses;
 import dev.anachron.program.process.ProcessSetup;
 import dev.anachron.program.process.RunningProgram;
@@ -16,8 +17,10 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessStarter {
 
     private final ProgramProtocol protocol;
+    private final Launcher launcher;
     private final Path folder;
     private final NodeJsRandom nodeJsRandom;
     private final boolean ofGo;
@@ -52,7 +56,13 @@ final class ProcessStarter {
         this.ofGo = protocol.program().isGo();
         this.library = ofGo || protocol.stepped() != null ? null : Compiled.LIBRARY;
         this.folder = Files.createTempDirectory("anachron-programs").toAbsolutePath();
-        this.nodeJsRandom = new NodeJsRandom(folder);
+        this.launcher = protocol.launcher();
+        Path script = launcher.shared(folder, NodeJsRandom.SCRIPT);
+        this.nodeJsRandom = new NodeJsRandom(script);
+        launcher.handOver(script);
+        if (library != null) {
+            launcher.reveal(library.resolveSibling(""));
+        }
         this.server = library == null ? null : protocol.forkServers().borrow(library);
     }
 
@@ -70,10 +80,13 @@ final class ProcessStarter {
     /** Starts a node whose clocks are ahead by this much. */
     Guest start(NodeContext context, long aheadNanos) throws IOException {
         long seed = context.random().nextLong();
-        Path own = folder.resolve(context.self().name() + "-" + ++starts);
-        Path files = Files.createDirectories(filesOf(context.self()));
-        boolean inPrivate =
-                ProgramProtocol.isOn(ProgramProtocol.PRIVATE_FOLDERS, context.settings());
+        String name = context.self().name() + "-" + ++starts;
+        Path own = launcher.shared(folder, name);
+        Path files = filesOf(context.self());
+        if (!Files.exists(files, LinkOption.NOFOLLOW_LINKS)) {
+            launcher.handOver(Files.createDirectory(files));
+        }
+        boolean inPrivate = protocol.hasPrivateFolders(context.settings());
         SteppedProgram stepped = protocol.stepped();
         if (stepped != null) {
             try {
@@ -93,14 +106,22 @@ final class ProcessStarter {
                     context.clock().nowNanos() + aheadNanos,
                     context.clock().wallNanos() + aheadNanos);
             clock.putInto(environment, library);
+            launcher.handOver(own);
         }
-
+        if (!launcher.confines()) {
+            // Ours come first, and the user's stay.
+            for (String list : List.of("LD_PRELOAD", "NODE_OPTIONS")) {
+                String others = System.getenv(list);
+                environment.computeIfPresent(
+                        list, (unused, ours) -> others == null ? ours : ours + " " + others);
+            }
+        }
         if (inPrivate) {
             environment.put("PWD", files.toString());
         }
         ProcessSetup setup = new ProcessSetup(
                 inPrivate ? files : Path.of("").toAbsolutePath(),
-                Files.createFile(Path.of(own + ".log")),
+                Files.createFile(folder.resolve(name + ".log")),
                 environment);
         return new RunningProgram(process(setup), setup, protocol.patience(), clock);
     }
@@ -114,22 +135,21 @@ final class ProcessStarter {
             ProcessBuilder builder = new ProcessBuilder(program.command())
                     .directory(setup.folder().toFile())
                     .redirectError(setup.errors().toFile());
-            builder.environment().putAll(setup.environment());
-            return builder.start();
+            return launcher.start(builder, setup.environment());
         } catch (IOException e) {
             throw notStarted(e);
         }
     }
 
     private Path filesOf(NodeId node) {
-        return folder.resolve(node.name() + ".files");
+        return launcher.shared(folder, node.name() + ".files");
     }
 
     /** The size of the files in a node's private folder. */
     long fileBytes(NodeId node) {
         try (Stream<Path> all = Files.walk(filesOf(node))) {
-            return all.map(Path::toFile)
-                    .filter(File::isFile)
+            return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .map(Path::toFile)
                     .mapToLong(File::length)
                     .sum();
         } catch (IOException | UncheckedIOException e) {
@@ -142,7 +162,7 @@ final class ProcessStarter {
         if (server != null) {
             protocol.forkServers().giveBack(server);
         }
-        TemporaryFolders.delete(folder);
+        launcher.delete(folder);
     }
 
     private MisbehavedProgramException notStarted(IOException cause) {

@@ -5,6 +5,7 @@ import dev.anachron.guest.Sandbox;
 import dev.anachron.program.language.FileStart;
 import dev.anachron.program.language.GoPackage;
 import dev.anachron.program.language.Interpreters;
+import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.SteppedProcess;
 import dev.anachron.program.process.TemporaryFolders;
 import java.io.File;
@@ -17,6 +18,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public record Program(Path file, List<String> command, List<String> arguments) {
     private static final String WEB_ASSEMBLY = "\0asm";
     private static final String ENV = "#!/usr/bin/env ";
+    private static final Pattern SHEBANG =
+            Pattern.compile("#!.*[/ ](python|node|ruby|perl)[\\d.]*((?: .*)?)");
     private static final int SHOWN = 80;
     private static final int CODE_AT_MOST = 1 << 25;
 
@@ -81,11 +87,12 @@ public record Program(Path file, List<String> command, List<String> arguments) {
      *
      * @throws MisbehavedProgramException if it has to be built, and that fails
      */
-    Program built(Consumer<String> remarks) {
+    Program built(Launcher launcher, Consumer<String> remarks) {
         try {
-            List<String> words = new ArrayList<>(command);
+            List<String> words =
+                    launcher.confines() ? interpretedIn(launcher) : new ArrayList<>(command);
             if (isGo()) {
-                words.add(new GoPackage(file)
+                words.add(new GoPackage(file, launcher)
                         .build(TemporaryFolders.untilExit("anachron-go"), isStepped(), remarks)
                         .toString());
             } else if (command.isEmpty() && !arguments.isEmpty()) {
@@ -96,6 +103,31 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         } catch (IOException e) {
             throw new MisbehavedProgramException("it cannot be built: " + e.getMessage());
         }
+    }
+
+    /** The command with an interpreter of this machine, which is tried first. A path that the script names is never trusted. */
+    private List<String> interpretedIn(Launcher launcher) throws IOException {
+        List<String> words = new ArrayList<>(command);
+        Matcher named = SHEBANG.matcher(firstLine(file).strip());
+        if (words.size() == 1 && named.matches()) {
+            words.add(0, Interpreters.behind(named.group(1).replace("python", "python3")));
+            words.addAll(
+                    1,
+                    Pattern.compile("\\S+")
+                            .matcher(named.group(2))
+                            .results()
+                            .map(MatchResult::group)
+                            .toList());
+        }
+        if (words.size() > 1) {
+            words.set(0, Interpreters.offeredTo(launcher, words.get(0)).toString());
+        }
+        return words;
+    }
+
+    /** Whether it runs outside Anachron; WebAssembly does not. */
+    public boolean isProcess() {
+        return !command.isEmpty() || isGo();
     }
 
     /** The interpreter, the script and its arguments; empty unless it is a script for plain {@code python3}. */

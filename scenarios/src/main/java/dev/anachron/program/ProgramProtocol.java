@@ -8,6 +8,7 @@ import dev.anachron.program.language.ForkServers;
 import dev.anachron.program.language.Interpreters;
 import dev.anachron.program.maelstrom.MaelstromWorkload;
 import dev.anachron.program.maelstrom.Topology;
+import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.Patience;
 import dev.anachron.program.process.RunningProgram;
 import dev.anachron.program.process.Threads;
@@ -70,6 +71,7 @@ public final class ProgramProtocol implements Protocol {
     private final Program program;
     private final Sandbox.@Nullable Opened sandboxed;
     private final Patience patience;
+    private final Launcher launcher;
     private final @Nullable SteppedProgram stepped;
     private volatile boolean hasNoTimers;
     private final ForkServers forkServers;
@@ -84,19 +86,32 @@ public final class ProgramProtocol implements Protocol {
         this(program, PATIENCE);
     }
 
+    /** For a program whose build and nodes this launcher starts. */
+    public ProgramProtocol(Program program, Launcher launcher) {
+        this(program, launcher, PATIENCE);
+    }
+
     ProgramProtocol(Program program, Duration patience) {
-        this.program = program.built(remarks::add);
+        this(program, Launcher.PLAIN, patience);
+    }
+
+    private ProgramProtocol(Program program, Launcher launcher, Duration patience) {
+        this.launcher = launcher;
+        this.program = program.built(launcher, remarks::add);
         this.sandboxed = this.program.sandboxed();
         this.patience = new Patience(patience);
         this.stepped = sandboxed == null && program.isStepped()
-                ? new SteppedProgram(this.program, this.patience)
+                ? new SteppedProgram(this.program, launcher, this.patience)
                 : null;
-        this.forkServers = new ForkServers(this.program.asPython());
+        // A fork server exchanges the numbers of processes, which differ in a namespace.
+        this.forkServers =
+                new ForkServers(launcher.confines() ? List.of() : this.program.asPython());
     }
 
     /** For a program that runs inside this Java. */
     public ProgramProtocol(Path file, Sandbox.Opened opened) {
         this.program = new Program(file, List.of());
+        this.launcher = Launcher.PLAIN;
         this.sandboxed = opened;
         this.patience = new Patience(PATIENCE);
         this.stepped = null;
@@ -268,6 +283,14 @@ public final class ProgramProtocol implements Protocol {
                         + ": true' in the cluster's settings, each node begins each run in an empty folder");
     }
 
+    Launcher launcher() {
+        return launcher;
+    }
+
+    boolean hasPrivateFolders(Settings settings) {
+        return launcher.confines() || isOn(PRIVATE_FOLDERS, settings);
+    }
+
     ForkServers forkServers() {
         return forkServers;
     }
@@ -318,6 +341,9 @@ public final class ProgramProtocol implements Protocol {
 
     /** What keeps this machine from starting it at all. */
     public Optional<String> missingInterpreter() {
+        if (launcher.confines()) {
+            return Optional.empty(); // it was tried inside, and must not be started outside
+        }
         List<String> python = program.asPython();
         if (!python.isEmpty()) {
             return Interpreters.isPython(python.get(0))

@@ -112,8 +112,7 @@ final class ProgramRun implements Protocol {
             if (processes == null) {
                 processes = new ProcessStarter(protocol);
                 lacksClock = processes.lacksClock();
-                if (!ProgramProtocol.isOn(ProgramProtocol.PRIVATE_FOLDERS, context.settings())
-                        && protocol.watchesFiles()) {
+                if (!protocol.hasPrivateFolders(context.settings()) && protocol.watchesFiles()) {
                     directory = new WorkingDirectory();
                 }
             }

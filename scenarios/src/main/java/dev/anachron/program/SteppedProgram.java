@@ -2,6 +2,7 @@ package dev.anachron.program;
 
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.guest.Guest;
+import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.Patience;
 import dev.anachron.program.process.ProcessSetup;
 import dev.anachron.program.process.SteppedProcess;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** A program that works in steps, with those of its processes that wait to be another node. */
 final class SteppedProgram {
     private final Program program;
+    private final Launcher launcher;
     private final Patience patience;
     private final Deque<SteppedProcess> idle = new ConcurrentLinkedDeque<>();
 
-    SteppedProgram(Program program, Patience patience) {
+    SteppedProgram(Program program, Launcher launcher, Patience patience) {
+        this.launcher = launcher;
         this.program = program;
         this.patience = patience;
     }
@@ -33,20 +37,20 @@ final class SteppedProgram {
     Guest start(long seed, Path folder, Path files) throws IOException {
         SteppedProcess process = idle.poll();
         if (process == null) {
-            ProcessBuilder builder =
-                    new ProcessBuilder(program.command()).directory(folder.toFile());
-            builder.environment().putAll(ProcessSetup.REPEATABLE);
+            Map<String, String> variables = new HashMap<>(ProcessSetup.REPEATABLE);
             // Since Go 1.24, rand.Seed does nothing by default (go.dev/doc/godebug).
-            builder.environment()
-                    .putAll(Map.of(
-                            "ANACHRON_FOLDER",
-                            files.toString(),
-                            "GODEBUG",
-                            "randseednop=0",
-                            "GOMAXPROCS",
-                            "1"));
-            process = new SteppedProcess(
-                    builder, Files.createTempFile("anachron-node", ".log"), patience);
+            variables.putAll(Map.of(
+                    "ANACHRON_FOLDER",
+                    files.toString(),
+                    "GODEBUG",
+                    "randseednop=0",
+                    "GOMAXPROCS",
+                    "1"));
+            Path errors = Files.createTempFile("anachron-node", ".log");
+            ProcessBuilder builder = new ProcessBuilder(program.command())
+                    .directory(folder.toFile())
+                    .redirectError(errors.toFile());
+            process = new SteppedProcess(launcher.start(builder, variables), errors, patience);
         }
         // JavaScript's numbers have 53 bits.
         return new Start(

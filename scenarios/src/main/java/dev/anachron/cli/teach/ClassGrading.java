@@ -11,6 +11,7 @@ import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.teach.grade.GradeFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,6 +79,13 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                     + (remark.isEmpty()
                             ? ""
                             : " (" + remark + "; see " + folder.resolve("grade.log") + ")"));
+            if (exit == Exit.USAGE && !Files.exists(file)) {
+                // The machine or the lab is to blame, so the teacher needs the remedy.
+                new String(Files.readAllBytes(folder.resolve("grade.log")), StandardCharsets.UTF_8)
+                        .lines()
+                        .limit(1)
+                        .forEach(cause -> progress.accept("  " + cause));
+            }
         }
         return whole;
     }

@@ -9,6 +9,8 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
 import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.plugin.Safeguards;
+import dev.anachron.program.process.Confinement;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.store.TraceStores;
 import dev.anachron.teach.grade.Grade;
@@ -16,6 +18,7 @@ import dev.anachron.teach.grade.GradeFiles;
 import dev.anachron.teach.grade.Grading;
 import dev.anachron.text.UnreadableFileException;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +27,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -56,9 +60,20 @@ public final class GradeCommand extends Subcommand {
     @Option(
             names = "--submissions",
             paramLabel = "DIR",
-            description = "Grade each file or folder in DIR under its name, and write grades.csv.")
+            description =
+                    "Grade each file or folder in DIR under its name, and write grades.csv. The lab needs a secret.")
     @Nullable
     Path submissions;
+
+    @Option(
+            names = "--trusted",
+            description = "Give the code your rights: check no Java, and confine no program. For"
+                    + " your own code, or a disposable machine.")
+    boolean trusted;
+
+    /** For one submission of a class: the folders with the others, and with their grades. */
+    @Option(names = "--hide", hidden = true)
+    List<Path> hidden = new ArrayList<>();
 
     private static final Path USUAL = Path.of("out", "grade");
     private final List<Grade.Mark> marks = new ArrayList<>();
@@ -89,6 +104,23 @@ public final class GradeCommand extends Subcommand {
             print(lab, grade);
             write(lab, grade);
             return grade.points() == lab.points() ? Exit.OK : Exit.NOT_MET;
+        }
+    }
+
+    /** How far the student's code is trusted. That must be known before any of it is loaded. */
+    public Safeguards safeguards(CommandLine command) {
+        try {
+            if (trusted) {
+                return new Safeguards.None();
+            }
+            return LabReader.read(file).isForPractice()
+                    ? new Safeguards.Practice()
+                    : new Safeguards.Secret(
+                            file.toRealPath().resolveSibling(""),
+                            out == null ? USUAL : out,
+                            hidden);
+        } catch (InvalidScenarioException | UnreadableFileException | IOException e) {
+            throw new CommandLine.ExecutionException(command, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -134,6 +166,10 @@ public final class GradeCommand extends Subcommand {
             throw usage(
                     "--submissions takes the names and the code from its folder; leave out --student and --with");
         }
+        if (lab.isForPractice()) {
+            throw usage(file + " is for practice, so students can foresee its tests; for"
+                    + " --submissions, add a line 'secret:' with a few words of your own");
+        }
         List<Path> files = Stream.ofNullable(folder.toFile().listFiles())
                 .flatMap(Stream::of)
                 .filter(one -> !one.getName().matches("\\..*|__MACOSX"))
@@ -156,7 +192,11 @@ public final class GradeCommand extends Subcommand {
         ClassGrading grading = new ClassGrading(
                 lab,
                 Stream.concat(
-                                Stream.of(file.toString()),
+                                Stream.of(
+                                        file.toString(),
+                                        "--trusted=" + trusted,
+                                        "--hide=" + folder,
+                                        "--hide=" + (out == null ? USUAL : out)),
                                 tasks.stream().map(task -> "--task=" + task))
                         .toList(),
                 out == null ? USUAL : out,
@@ -166,6 +206,9 @@ public final class GradeCommand extends Subcommand {
                 });
         line(lab.name() + " · " + Counts.of(all.size(), "submission"));
         terminal().out().flush();
+        if (!trusted) {
+            Confinement.createHidden(grading.out());
+        }
         boolean whole = grading.grade(all);
         line("Table: " + grading.table());
         return whole ? Exit.OK : Exit.USAGE;

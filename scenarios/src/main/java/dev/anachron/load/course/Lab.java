@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param tasks the tasks, each of which builds on the ones before
  */
 public record Lab(String name, String secret, List<Task> tasks) {
+    /** Stands in for a missing secret. Copies of the shipped labs may still name it. */
+    static final String NO_SECRET = "change these words";
+
     public Lab {
         tasks = List.copyOf(tasks);
     }
@@ -33,6 +36,11 @@ public record Lab(String name, String secret, List<Task> tasks) {
 
     /** A hunt with a fixed number of runs. An empty list leaves the choice to the hunt. */
     public record HuntPlan(long runs, List<RandomFaultKind> faults, List<Integer> nodes) {}
+
+    /** Whether it has no secret, so that its points do not count. */
+    public boolean isForPractice() {
+        return secret.isBlank() || secret.strip().equalsIgnoreCase(NO_SECRET);
+    }
 
     /** The points of all tasks. */
     public long points() {

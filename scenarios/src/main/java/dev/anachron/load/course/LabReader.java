@@ -50,7 +50,7 @@ public final class LabReader {
         Tree tree = TreeParser.parseFile(source, "a lab, which starts with lab:", problems);
         Fields lab = Objects.requireNonNull(Fields.of(tree, "a lab", KEYS, problems));
         String name = lab.require("lab", "a store with one backup", text -> text, "");
-        String secret = lab.require("secret", "a few words of your own", text -> text, "");
+        String secret = lab.read("secret", text -> text, Lab.NO_SECRET);
         List<Lab.Task> tasks = new ArrayList<>();
         Tree listed = lab.need("tasks", "[{ title: It answers, scenario: answers.yaml }]");
         if (listed instanceof Tree.Items items && items.items().isEmpty()) {

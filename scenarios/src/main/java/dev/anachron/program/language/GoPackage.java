@@ -1,12 +1,14 @@
 package dev.anachron.program.language;
 
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.VirtualClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sources of a program in Go: a folder with a package, or one file. The user's own {@code go} builds them. */
-public record GoPackage(Path place) {
+public record GoPackage(Path place, Launcher launcher) {
     /** The releases with which it was tested. */
     static final String KNOWN = "1.23 to 1.26";
 
@@ -40,13 +42,16 @@ public record GoPackage(Path place) {
     /**
      * Builds it, and returns the executable file. Go's cache makes this quick from the second time on.
      *
-     * @param folder an empty one
+     * @param temporary an empty folder
      * @param stepped whether it needs no change of Go's runtime
      * @param remarks takes sentences for the user
      */
-    public Path build(Path folder, boolean stepped, Consumer<String> remarks) throws IOException {
+    public Path build(Path temporary, boolean stepped, Consumer<String> remarks)
+            throws IOException {
+        Path folder = Files.createDirectory(launcher.shared(temporary, "build"));
+        Path toolchain = launcher.confines() ? offeredToolchain(temporary) : null;
         List<String> facts = go(
-                        null,
+                        toolchain,
                         List.of(
                                 "env",
                                 "GOROOT",
@@ -62,7 +67,7 @@ public record GoPackage(Path place) {
         // Go links again each time, and faster without data for debuggers.
         List<String> words = new ArrayList<>(
                 List.of("build", "-buildvcs=false", "-ldflags=-w", "-o", executable.toString()));
-        Path link = null;
+        Path link = toolchain;
         if (!stepped) {
             if (!facts.get(2).equals("linux") || !Set.of("amd64", "arm64").contains(facts.get(3))) {
                 throw new MissingToolException(
@@ -74,7 +79,7 @@ public record GoPackage(Path place) {
             // toolchains.
             link = facts.size() > 5 && root.startsWith(facts.get(5))
                     ? Files.createSymbolicLink(folder.resolve("root"), root)
-                    : null;
+                    : toolchain;
             words.addAll(List.of(
                     "-tags=faketime",
                     "-overlay="
@@ -91,14 +96,24 @@ public record GoPackage(Path place) {
                         : files(place).stream()
                                 .map(file -> "./" + file.getFileName())
                                 .toList());
+        launcher.handOver(folder);
         go(link, words);
         if (FileStart.begin(executable).equals("!<ar")) {
             throw new MisbehavedProgramException("it is a library in Go; expected package main");
         } else if (!Files.isExecutable(executable)) {
-            throw new MissingToolException("programs cannot run in " + folder.getParent()
+            throw new MissingToolException("programs cannot run in " + temporary.getParent()
                     + "; name another folder with ANACHRON_JAVA_OPTS=-Djava.io.tmpdir=DIR");
         }
         return executable;
+    }
+
+    /** Asks in an empty folder, since the go.mod of a submission could name a toolchain to download. */
+    private Path offeredToolchain(Path empty) throws IOException {
+        Path root = Path.of(new GoPackage(empty, Launcher.PLAIN)
+                .go(null, List.of("env", "GOROOT"))
+                .strip());
+        launcher.offer(root);
+        return root;
     }
 
     /** @param root another path to the toolchain; null for none */
@@ -113,10 +128,13 @@ public record GoPackage(Path place) {
         Path absolute = place.toAbsolutePath();
         builder.directory(
                 (Files.isDirectory(absolute) ? absolute : absolute.resolveSibling(".")).toFile());
-        builder.environment().put("CGO_ENABLED", "0");
         builder.environment().keySet().removeAll(Set.of("GOOS", "GOARCH"));
+        Map<String, String> variables = new HashMap<>(Map.of("CGO_ENABLED", "0"));
         if (root != null) {
-            builder.environment().putAll(Map.of("GOROOT", root.toString(), "GOTOOLCHAIN", "local"));
+            variables.putAll(Map.of("GOROOT", root.toString(), "GOTOOLCHAIN", "local"));
+        }
+        if (launcher.confines()) {
+            variables.put("GOPROXY", "off"); // its cache is in the submission's own home
         }
         boolean builds = words.get(0).equals("build");
         // Beside its answer, go env may report that it downloads a toolchain.
@@ -125,7 +143,7 @@ public record GoPackage(Path place) {
                         builds ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.INHERIT);
         Process process;
         try {
-            process = builder.start();
+            process = launcher.start(builder, variables);
         } catch (IOException e) {
             throw new MissingToolException(
                     "it is written in Go, and the command 'go' cannot be started; install Go "
@@ -135,6 +153,7 @@ public record GoPackage(Path place) {
         if (process.onExit().join().exitValue() != 0) {
             if (!builds) {
                 throw new MissingToolException("'go env' has failed; expected Go " + KNOWN
+                        + (launcher.confines() ? " in a folder that all users can read" : "")
                         + ", and at least the version in go.mod");
             }
             throw new MisbehavedProgramException("'go build' has failed"

@@ -1,5 +1,7 @@
 package dev.anachron.program.language;
 
+import dev.anachron.program.process.Launcher;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +82,31 @@ public final class Interpreters {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
+    }
+
+    /**
+     * The path of an interpreter, once it has run an empty script in a confinement.
+     *
+     * @throws MissingToolException if it cannot
+     */
+    public static Path offeredTo(Launcher launcher, String name) throws IOException {
+        Path tool = Optional.of(Path.of(name))
+                .filter(Path::isAbsolute)
+                .or(() -> onPath(name))
+                .orElseThrow(() -> new MissingToolException(
+                        "'" + name + "' cannot be started; install it, or add it to the PATH"))
+                .toAbsolutePath();
+        launcher.offer(tool);
+        Process trial = launcher.start(
+                new ProcessBuilder(tool.toString()).redirectErrorStream(true), Map.of());
+        trial.getOutputStream().close();
+        String said = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (trial.onExit().join().exitValue() != 0) {
+            throw new MissingToolException("a confined program cannot start " + tool
+                    + "; put one from /usr first on the PATH"
+                    + ("\n" + said).indent(2).stripTrailing());
+        }
+        return tool;
     }
 
     public static Optional<Path> onPath(String name) {

@@ -5,18 +5,20 @@ import dev.anachron.text.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /** Seeds the random numbers of Node.js. It uses the environment, which also reaches a Node.js that a script starts. */
 public final class NodeJsRandom {
-    private static final String SCRIPT = "random.cjs";
+    public static final String SCRIPT = "random.cjs";
 
     private final Path script;
 
-    /** Writes the script that Node.js loads first into the folder of a run. */
-    public NodeJsRandom(Path folder) throws IOException {
-        this.script = folder.resolve(SCRIPT).toAbsolutePath();
-        Files.writeString(script, Resources.text(NodeJsRandom.class, SCRIPT));
+    /** Writes the script that Node.js loads first into a new file. */
+    public NodeJsRandom(Path script) throws IOException {
+        this.script = script;
+        Files.writeString(
+                script, Resources.text(NodeJsRandom.class, SCRIPT), StandardOpenOption.CREATE_NEW);
     }
 
     /**
@@ -26,10 +28,7 @@ public final class NodeJsRandom {
      */
     public void putInto(Map<String, String> environment, Path own, long seed) {
         String escaped = script.toString().replace("\\", "\\\\").replace("\"", "\\\"");
-        String others = System.getenv("NODE_OPTIONS");
-        environment.put(
-                "NODE_OPTIONS",
-                "--require \"" + escaped + "\"" + (others == null ? "" : " " + others));
+        environment.put("NODE_OPTIONS", "--require \"" + escaped + "\"");
         environment.put("ANACHRON_SEED", Long.toString(seed));
         environment.put("ANACHRON_STREAMS", own.toAbsolutePath() + ".random");
     }

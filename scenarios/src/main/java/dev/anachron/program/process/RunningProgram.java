@@ -5,7 +5,6 @@ import dev.anachron.guest.MisbehavedProgramException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -100,7 +99,7 @@ public final class RunningProgram implements Guest {
                 clock.ring();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new MisbehavedProgramException("the program cannot be woken: " + e.getMessage());
         }
     }
 

@@ -48,9 +48,8 @@ public final class SteppedProcess {
      */
     public record Step(List<String> messages, List<String> notes, long wakesAtNanos) {}
 
-    public SteppedProcess(ProcessBuilder builder, Path errorFile, Patience patience)
-            throws IOException {
-        this.process = builder.redirectError(errorFile.toFile()).start();
+    public SteppedProcess(Process process, Path errorFile, Patience patience) throws IOException {
+        this.process = process;
         this.errorFile = errorFile;
         this.errors = new StandardError(errorFile, null);
         this.patience = patience;

@@ -63,8 +63,10 @@ public final class Threads implements AutoCloseable {
             return folder.startsWith(PROC.resolve(Long.toString(process)));
         }
 
+        /** Without CAP_SYS_PTRACE, root can open the file of another user's thread, but not read it. */
         private static @Nullable FileChannel opened(Path file) {
             try {
+                Files.readAllBytes(file);
                 return FileChannel.open(file);
             } catch (IOException e) {
                 return null;

@@ -3,13 +3,15 @@ package dev.anachron.program.process;
 import dev.anachron.guest.Guest;
 import dev.anachron.text.Resources;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -39,17 +41,27 @@ public final class VirtualClock {
     private final Path file;
     private final MappedByteBuffer page;
     private final Mailbox mailbox;
-    private final Map<Integer, RandomAccessFile> bells = new TreeMap<>();
+    private final Map<Integer, FileChannel> bells = new TreeMap<>();
 
     public VirtualClock(Path file, long seed) throws IOException {
         this.file = file;
-        try (RandomAccessFile fresh = new RandomAccessFile(file.toFile(), "rw")) {
-            fresh.setLength(SIZE);
-            this.page = fresh.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, SIZE);
+        try (FileChannel fresh = open(file, StandardOpenOption.CREATE_NEW)) {
+            fresh.write(ByteBuffer.allocate(1), SIZE - 1);
+            this.page = fresh.map(FileChannel.MapMode.READ_WRITE, 0, SIZE);
         }
         page.order(ByteOrder.nativeOrder());
         page.putLong(SEED, seed);
         this.mailbox = new Mailbox(page.slice(MAILBOX, Mailbox.SIZE));
+    }
+
+    /** The program can write to the folder, so no link is followed. */
+    private static FileChannel open(Path file, StandardOpenOption creation) throws IOException {
+        return FileChannel.open(
+                file,
+                creation,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS);
     }
 
     Mailbox mailbox() {
@@ -103,8 +115,7 @@ public final class VirtualClock {
     }
 
     public static void preload(Map<String, String> environment, Path library) {
-        String others = System.getenv("LD_PRELOAD");
-        environment.put("LD_PRELOAD", library + (others == null ? "" : " " + others));
+        environment.merge("LD_PRELOAD", library.toString(), (others, ours) -> ours + " " + others);
     }
 
     /** Sets both clocks of the node before the program receives a message. */
@@ -135,7 +146,8 @@ public final class VirtualClock {
             long until = until(slot);
             if (until != 0 && until <= now) {
                 mailbox.sent(1);
-                bell(page.getInt(FIRST_SLOT + slot * SLOT_BYTES + BELL)).write(1);
+                bell(page.getInt(FIRST_SLOT + slot * SLOT_BYTES + BELL))
+                        .write(ByteBuffer.wrap(new byte[] {1}));
             }
         }
     }
@@ -148,19 +160,19 @@ public final class VirtualClock {
         return page.getLong(FIRST_SLOT + slot * SLOT_BYTES);
     }
 
-    private RandomAccessFile bell(int number) throws IOException {
-        RandomAccessFile bell = bells.get(number);
+    private FileChannel bell(int number) throws IOException {
+        FileChannel bell = bells.get(number);
         if (bell == null) {
             // Opened for reading, too, since opening a pipe only for writing would wait for a
             // reader.
-            bell = new RandomAccessFile(file + "." + number, "rw");
+            bell = open(Path.of(file + "." + number), StandardOpenOption.CREATE);
             bells.put(number, bell);
         }
         return bell;
     }
 
     void close() throws IOException {
-        for (RandomAccessFile bell : bells.values()) {
+        for (FileChannel bell : bells.values()) {
             bell.close();
         }
     }

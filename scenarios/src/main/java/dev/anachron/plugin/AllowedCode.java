@@ -1,0 +1,156 @@
+package dev.anachron.plugin;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Checks a student's classes against {@link AllowedMembers}, and loads none. It holds only for classes that Anachron has compiled
+ * itself, since it trusts the bootstrap methods that the compiler chooses.
+ */
+final class AllowedCode {
+    private static final int SHOWN = 20;
+
+    private final Map<String, ClassNode> own = new TreeMap<>();
+    private final Set<String> refusals = new LinkedHashSet<>();
+    private final Path source;
+
+    private AllowedCode(Path source) {
+        this.source = source;
+    }
+
+    static void check(Path source, Path classes) throws IOException, UnusableProtocolException {
+        AllowedCode code = new AllowedCode(source);
+        try (Stream<Path> all = Files.walk(classes)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[7] = Opcodes.V17; // ASM refuses the version number of a newer compiler
+                ClassNode type = new ClassNode();
+                new ClassReader(bytes).accept(type, 0);
+                code.own.put(type.name, type);
+            }
+        }
+        code.own.values().forEach(code::check);
+        if (!code.refusals.isEmpty()) {
+            throw new UnusableProtocolException(
+                    source,
+                    code.refusals.stream()
+                            .limit(SHOWN)
+                            .collect(Collectors.joining(
+                                    "\n  ", "a lab does not allow all that it uses:\n  ", "")));
+        }
+    }
+
+    private void check(ClassNode type) {
+        int line = firstLine(type.methods);
+        if (isReserved(type.name)) {
+            refuse(line, type.name, "choose a package of your own, or none");
+        }
+        // So all inherited members are allowed, except those that are refused by name.
+        Stream.concat(Stream.of(type.superName), type.interfaces.stream())
+                .forEach(parent -> useType(line, parent));
+        for (MethodNode method : type.methods) {
+            int first = method.instructions.size() == 0 ? line : firstLine(List.of(method));
+            if ((method.access & Opcodes.ACC_NATIVE) != 0) {
+                refuse(first, "native " + method.name, "write the method in Java");
+            } else if ((method.name + method.desc).equals("finalize()V")) {
+                refuse(first, "finalize", "give the method another name");
+            }
+            check(method, first);
+        }
+    }
+
+    /** Java would load its own class in place of the checked one of the same name. */
+    private static boolean isReserved(String name) {
+        ClassLoader loader = AllowedCode.class.getClassLoader();
+        return name.matches("(javax?|jdk|sun|com/sun|dev/anachron)/.*")
+                || loader.getResource(name + ".class") != null
+                || (name.matches(".+/.+/.+")
+                        && loader.getResource(name.substring(0, name.lastIndexOf('/'))) != null);
+    }
+
+    private void check(MethodNode method, int firstLine) {
+        int line = firstLine;
+        for (AbstractInsnNode one : method.instructions) {
+            if (one instanceof LineNumberNode number) {
+                line = number.line;
+            } else if (one instanceof MethodInsnNode call) {
+                use(line, call.owner, call.name, call.desc);
+            } else if (one instanceof FieldInsnNode field) {
+                use(line, field.owner, field.name, "");
+            } else if (one instanceof LdcInsnNode constant
+                    && constant.cst instanceof Type literal
+                    && literal.getSort() == Type.OBJECT) {
+                useType(line, literal.getInternalName());
+            } else if (one instanceof InvokeDynamicInsnNode dynamic) {
+                for (Object argument : dynamic.bsmArgs) {
+                    if (argument instanceof Handle handle) {
+                        use(line, handle.getOwner(), handle.getName(), handle.getDesc());
+                    }
+                }
+            }
+        }
+    }
+
+    private void useType(int line, String type) {
+        if (!own.containsKey(type) && !AllowedMembers.allowsType(type)) {
+            refuse(line, type, AllowedMembers.replacement(type));
+        }
+    }
+
+    private void use(int line, String owner, String name, String descriptor) {
+        ClassNode type = own.get(owner);
+        boolean allowed = type == null
+                ? AllowedMembers.allows(owner, name, descriptor)
+                : !AllowedMembers.refusesInherited(name, descriptor)
+                        || isImplemented(type, name, descriptor);
+        if (!allowed) {
+            String member = owner + "." + name;
+            refuse(
+                    line,
+                    name.equals("<init>") ? "new " + owner : member,
+                    AllowedMembers.replacement(member));
+        }
+    }
+
+    /** A method of an own interface is not enough, since an inherited one can implement it. */
+    private static boolean isImplemented(ClassNode type, String name, String descriptor) {
+        return (type.access & Opcodes.ACC_INTERFACE) == 0
+                && type.methods.stream()
+                        .anyMatch(one -> one.name.equals(name) && one.desc.equals(descriptor));
+    }
+
+    private static int firstLine(List<MethodNode> methods) {
+        List<AbstractInsnNode> all = new ArrayList<>();
+        methods.forEach(method -> method.instructions.forEach(all::add));
+        return all.stream()
+                .filter(LineNumberNode.class::isInstance)
+                .mapToInt(one -> ((LineNumberNode) one).line)
+                .min()
+                .orElse(1);
+    }
+
+    private void refuse(int line, String what, String replacement) {
+        refusals.add(source + ":" + line + ": " + what.replace('/', '.') + "; " + replacement);
+    }
+}

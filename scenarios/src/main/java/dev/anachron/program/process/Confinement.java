@@ -1,0 +1,289 @@
+package dev.anachron.program.process;
+
+import dev.anachron.result.ShutdownHook;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/**
+ * Starts the processes of one submission without the teacher's rights: in bubblewrap, or else, for root, as another user. They
+ * write only to one folder. All shared files lie directly in it, so no process can turn the way to them into a link.
+ */
+public final class Confinement implements Launcher {
+    private static final List<String> SYSTEM =
+            List.of("/usr", "/bin", "/lib", "/lib64", "/etc/ld.so.cache", "/etc/alternatives");
+    private static final String BUBBLEWRAP =
+            "bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL"
+                    + " --proc /proc --remount-ro /proc --dev /dev --tmpfs /tmp";
+
+    /** The place of the code in bubblewrap, so that its messages are the same each time. */
+    private static final String CODE = "/submission";
+
+    /** Far above the numbers of accounts. Each submission of a class has its own Java, and so its own user. */
+    private static final int USER = 0x7000_0000 + (int) ProcessHandle.current().pid();
+
+    /** Bubblewrap ends with the thread that started it, so that thread must last. */
+    private static final Executor PARENT =
+            Executors.newSingleThreadExecutor(new DaemonThreads("parent of confined programs"));
+
+    private final boolean inBubblewrap;
+    private final Path home = Files.createTempDirectory("anachron-confined").toRealPath();
+    private final Path code = Files.createDirectory(home.resolve("code"));
+    private final Path nodes = Files.createDirectory(home.resolve("nodes"));
+    private final Set<Path> readable = new CopyOnWriteArraySet<>();
+    private volatile String searchPath = "/usr/local/bin:/usr/bin:/bin";
+
+    private Confinement(boolean inBubblewrap) throws IOException {
+        this.inBubblewrap = inBubblewrap;
+        ShutdownHook.add(this::end);
+        if (!inBubblewrap) {
+            Files.setAttribute(Files.setAttribute(home, "unix:gid", USER), "unix:mode", 0750);
+            Files.setAttribute(Files.setAttribute(nodes, "unix:gid", USER), "unix:mode", 01770);
+        }
+    }
+
+    /**
+     * One whose processes provably cannot enter these folders.
+     *
+     * @throws IOException with the remedy, if this machine has none
+     */
+    public static Confinement hiding(List<Path> folders) throws IOException {
+        boolean inBubblewrap = hasBubblewrap();
+        if (!inBubblewrap && !succeeds(asOtherUser(), "true")) {
+            throw new IOException("programs cannot be confined here; install bubblewrap and allow"
+                    + " its user namespaces, use WSL or a container as root, or give --trusted");
+        }
+        Confinement confinement = new Confinement(inBubblewrap);
+        confinement.probe(folders);
+        return confinement;
+    }
+
+    /** Where only permissions can hide a folder, this creates a missing one closed. */
+    public static void createHidden(Path folder) throws IOException {
+        if (!Files.exists(folder) && !hasBubblewrap() && succeeds(asOtherUser(), "true")) {
+            Files.setAttribute(Files.createDirectories(folder), "unix:mode", 0700);
+        }
+    }
+
+    private static boolean hasBubblewrap() {
+        return succeeds(bubblewrap(), "true");
+    }
+
+    private static List<String> bubblewrap() {
+        List<String> words = new ArrayList<>(List.of(BUBBLEWRAP.split(" ")));
+        SYSTEM.forEach(one -> Collections.addAll(words, "--ro-bind-try", one, one));
+        return words;
+    }
+
+    private static List<String> asOtherUser() {
+        return List.of(
+                "setpriv",
+                "--reuid=" + USER,
+                "--regid=" + USER,
+                "--clear-groups",
+                "--no-new-privs");
+    }
+
+    private static boolean succeeds(List<String> words, String last) {
+        try {
+            return new ProcessBuilder(Stream.concat(words.stream(), Stream.of(last))
+                                    .toList())
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
+        } catch (IOException notInstalled) {
+            return false;
+        }
+    }
+
+    /** Compares the numbers of folders, since bubblewrap may have empty ones of the same names. */
+    private void probe(List<Path> folders) throws IOException {
+        List<String> find = new ArrayList<>(List.of("find", nodes.toString()));
+        for (Path folder : folders) {
+            find.add(folder.toRealPath().toString());
+        }
+        Collections.addAll(find, "-maxdepth 0 -executable -printf %D:%i\\n".split(" "));
+        List<String> entered = new String(
+                        start(new ProcessBuilder(find).redirectErrorStream(true), Map.of())
+                                .getInputStream()
+                                .readAllBytes(),
+                        StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        if (!entered.contains(number(nodes))) {
+            throw new IOException("confined programs cannot use " + home.getParent()
+                    + "; name another folder with ANACHRON_JAVA_OPTS=-Djava.io.tmpdir=DIR");
+        }
+        for (Path folder : folders) {
+            if (entered.contains(number(folder))) {
+                throw new IOException("programs could read " + folder + "; "
+                        + (inBubblewrap
+                                ? "move it out of the folders of the system and its tools"
+                                : "close it with chmod 700, or install bubblewrap"));
+            }
+        }
+    }
+
+    private static String number(Path file) throws IOException {
+        return Files.getAttribute(file, "unix:dev") + ":" + Files.getAttribute(file, "unix:ino");
+    }
+
+    /** The folder for a copy of the submission. */
+    public Path code() {
+        return code;
+    }
+
+    @Override
+    public boolean confines() {
+        return true;
+    }
+
+    @Override
+    public Process start(ProcessBuilder builder, Map<String, String> variables) throws IOException {
+        List<String> words = new ArrayList<>(inBubblewrap ? bubblewrap() : asOtherUser());
+        if (inBubblewrap) {
+            for (Path one : readable) {
+                boolean link = Files.isSymbolicLink(one) && Files.isRegularFile(one);
+                Collections.addAll(
+                        words,
+                        link ? "--symlink" : "--ro-bind",
+                        one.toRealPath().toString(),
+                        one.toString());
+            }
+            Collections.addAll(words, "--ro-bind", code.toString(), CODE);
+            Collections.addAll(words, "--bind", nodes.toString(), nodes.toString());
+        }
+        // Folder and variables apply only inside, since both can lead to the program's files.
+        File folder = builder.directory();
+        Collections.addAll(words, "/usr/bin/env", "-i", "-C");
+        words.add(inside(folder == null ? nodes.toString() : folder.toString()));
+        Collections.addAll(
+                words, "PATH=" + searchPath, "LANG=C.UTF-8", "HOME=" + nodes, "TMPDIR=" + nodes);
+        variables.forEach((name, value) -> words.add(name + "=" + value));
+        builder.command().forEach(word -> words.add(inside(word)));
+        builder.command(words).directory(home.toFile()).environment().clear();
+        try {
+            return CompletableFuture.supplyAsync(() -> started(builder), PARENT).join();
+        } catch (CompletionException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static Process started(ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String inside(String word) {
+        return inBubblewrap ? word.replace(code.toString(), CODE) : word;
+    }
+
+    @Override
+    public Path shared(Path folder, String name) {
+        return nodes.resolve(folder.getFileName() + "-" + name);
+    }
+
+    @Override
+    public void handOver(Path shared) throws IOException {
+        if (!inBubblewrap) {
+            for (Path one : all(shared)) {
+                Files.setAttribute(one, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+    }
+
+    @Override
+    public void reveal(Path folder) throws IOException {
+        for (Path one : all(folder)) {
+            Files.setPosixFilePermissions(
+                    one,
+                    PosixFilePermissions.fromString(
+                            Files.isExecutable(one) ? "rwxr-xr-x" : "rw-r--r--"));
+        }
+        if (!folder.equals(code)) {
+            readable.add(folder);
+        }
+    }
+
+    private static List<Path> all(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.toList();
+        }
+    }
+
+    /** Of the folder above {@code bin} only the libraries are shown, since it can be the teacher's home. */
+    @Override
+    public void offer(Path tool) throws IOException {
+        for (Path one : List.of(tool.toRealPath(), tool.toAbsolutePath())) {
+            Path bin = one.resolveSibling("");
+            Stream.of("lib", "lib64", "pyvenv.cfg")
+                    .map(bin::resolveSibling)
+                    .filter(part -> Files.isRegularFile(one) && Files.exists(part))
+                    .forEach(this::show);
+            show(one);
+        }
+        searchPath = tool.toAbsolutePath().getParent() + ":" + searchPath;
+    }
+
+    private void show(Path part) {
+        if (SYSTEM.stream().noneMatch(part::startsWith)) {
+            readable.add(part);
+        }
+    }
+
+    @Override
+    public void delete(Path folder) {
+        TemporaryFolders.delete(folder);
+        remove(nodes, folder.getFileName() + "-*");
+    }
+
+    /** Unlike Java's walk, rm is not misled if a running process replaces a folder by a link. */
+    private static void remove(Path folder, String pattern) {
+        succeeds(
+                List.of("/bin/sh", "-c", "exec /bin/rm -rf -- \"$0\"/" + pattern),
+                folder.toString());
+    }
+
+    /** Without a namespace, processes can outlive their node. */
+    private void end() {
+        if (!inBubblewrap) {
+            ProcessHandle.allProcesses()
+                    .filter(Confinement::isOfUser)
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
+        remove(home.resolveSibling(""), String.valueOf(home.getFileName()));
+    }
+
+    private static boolean isOfUser(ProcessHandle process) {
+        try {
+            return Files.getAttribute(Path.of("/proc/" + process.pid()), "unix:uid")
+                    .equals(USER);
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+}
