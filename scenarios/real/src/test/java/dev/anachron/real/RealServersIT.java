@@ -3,11 +3,14 @@ package dev.anachron.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -207,6 +210,46 @@ class RealServersIT {
         command.environment().put("PATH", folder + ":" + System.getenv("PATH"));
 
         assertThat(output(command, 0)).contains("Valkey 9.1.0");
+    }
+
+    @Test
+    void etcdServesNoClientOrPeerWithoutTheKeyOfTheRun() throws Exception {
+        Process java = command(
+                        scenario("duration: 10m\ncluster: { system: etcd, nodes: 1 }"),
+                        "--no-report")
+                .start();
+        try {
+            await(() -> etcdOption(java, "--listen-client-urls=") != null);
+            String key = "--cert " + etcdOption(java, "--cert-file=") + " --key "
+                    + etcdOption(java, "--key-file=");
+            for (String port : List.of("--listen-client-urls=", "--listen-peer-urls=")) {
+                String url = String.valueOf(etcdOption(java, port));
+                await(() -> tellsVersion(url, key));
+                assertThat(tellsVersion(url, "")).isFalse();
+                assertThat(tellsVersion(url.replace("https", "http"), "")).isFalse();
+            }
+        } finally {
+            java.destroy();
+            java.waitFor();
+        }
+    }
+
+    private static @Nullable String etcdOption(Process java, String name) {
+        return java.descendants()
+                .flatMap(one -> one.info().arguments().stream().flatMap(Stream::of))
+                .filter(word -> word.startsWith(name))
+                .map(word -> word.substring(name.length()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean tellsVersion(String url, String options) {
+        String curl = "curl -q -fsk --noproxy * " + options + " " + url + "/version";
+        try {
+            return new ProcessBuilder(curl.split(" +")).start().onExit().join().exitValue() == 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

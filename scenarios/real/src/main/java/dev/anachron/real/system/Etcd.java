@@ -76,11 +76,12 @@ final class Etcd implements RealSystem {
                 .map(node -> node + "=" + url(cluster.proxy().port(node)))
                 .collect(Collectors.joining(","));
         String token = UUID.randomUUID().toString();
+        EtcdKey key = EtcdKey.create(cluster.supervisor());
         List<EtcdClient> clients = new ArrayList<>();
         for (NodeId node : nodes) {
             int port = Sockets.freePort();
             int peerPort = Sockets.freePort();
-            List<String> command = List.of(
+            List<String> command = new ArrayList<>(List.of(
                     executable().find().toString(),
                     "--name=" + node,
                     "--data-dir=data-" + clients.size(),
@@ -94,8 +95,9 @@ final class Etcd implements RealSystem {
                     "--pre-vote=" + settings.flag("pre-vote"),
                     "--heartbeat-interval=" + settings.duration(HEARTBEAT) / SimTime.MILLI,
                     "--election-timeout="
-                            + settings.range(ELECTION_TIMEOUT).lowNanos() / SimTime.MILLI);
-            EtcdClient client = new EtcdClient(port);
+                            + settings.range(ELECTION_TIMEOUT).lowNanos() / SimTime.MILLI));
+            command.addAll(key.flags());
+            EtcdClient client = new EtcdClient(port, key.forClients());
             clients.add(client);
             cluster.start(
                     node, cluster.supervisor().server(command, port, "KILL"), peerPort, client);
@@ -112,6 +114,6 @@ final class Etcd implements RealSystem {
     }
 
     static String url(int port) {
-        return "http://" + Sockets.HOST + ":" + port;
+        return "https://" + Sockets.HOST + ":" + port;
     }
 }

@@ -15,8 +15,9 @@ import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -38,10 +39,12 @@ final class EtcdClient implements ServerClient {
     private static final long ANSWERS_WITHIN_SECONDS = 20;
 
     private final int port;
+    private final SslContext tls;
     private @Nullable ManagedChannel channel;
     private @Nullable Client client;
 
-    EtcdClient(int port) {
+    EtcdClient(int port, SslContext tls) {
+        this.tls = tls;
         this.port = port;
     }
 
@@ -50,6 +53,7 @@ final class EtcdClient implements ServerClient {
             // A retry of the library could apply a write twice.
             client = Client.builder()
                     .endpoints(Etcd.url(port))
+                    .sslContext(tls)
                     .retryMaxAttempts(0)
                     .maxInboundMessageSize(Integer.MAX_VALUE)
                     .build();
@@ -60,8 +64,8 @@ final class EtcdClient implements ServerClient {
     /** For the frequent question about the role, for which jetcd would open a new connection each time. */
     private synchronized ManagedChannel channel() {
         if (channel == null) {
-            channel = ManagedChannelBuilder.forAddress(Sockets.HOST, port)
-                    .usePlaintext()
+            channel = NettyChannelBuilder.forAddress(Sockets.HOST, port)
+                    .sslContext(tls)
                     .build();
         }
         return channel;
