@@ -15,23 +15,24 @@ final class ConfinedCopy {
     private ConfinedCopy() {}
 
     /**
-     * @param submission a single file, or the folder that was handed in
+     * @param given the file, folder or zip that was handed in
+     * @param submission the same, or the folder into which it was unpacked
      * @param place the program in it
      * @throws IOException with the remedy, if this machine cannot keep the secret from it
      */
     static ProgramProtocol of(
-            Path submission, Path place, List<String> arguments, Safeguards.Secret secret)
+            Path given, Path submission, Path place, List<String> arguments, Safeguards.Secret secret)
             throws IOException, UnusableProtocolException {
         if (secret.lab().startsWith(submission.toRealPath())) {
             throw new IOException("it contains the lab; move the lab out of it");
         }
         Confinement.createHidden(secret.results());
         List<Path> hidden = new ArrayList<>(secret.others());
-        hidden.addAll(List.of(secret.lab(), secret.results()));
+        hidden.addAll(List.of(secret.lab(), secret.results(), folderOf(given)));
         Confinement confinement =
                 Confinement.hiding(hidden.stream().filter(Files::exists).toList());
         Path whole = submission.toAbsolutePath().normalize();
-        Path root = Files.isDirectory(whole) ? whole : whole.resolveSibling("");
+        Path root = folderOf(whole);
         for (Path file : Submission.files(whole)) {
             Path copy = confinement.code().resolve(root.relativize(file));
             Files.createDirectories(copy.resolveSibling(""));
@@ -45,5 +46,10 @@ final class ConfinedCopy {
             throw new UnusableProtocolException(place, "its program is in hidden files");
         }
         return new ProgramProtocol(copy.with(arguments), confinement);
+    }
+
+    /** That of a single file can be the class. */
+    private static Path folderOf(Path place) {
+        return Files.isDirectory(place) ? place : place.toAbsolutePath().resolveSibling("");
     }
 }

@@ -170,7 +170,7 @@ public final class OwnProtocols implements AutoCloseable {
                 code.add(place);
                 Program program = Program.in(place);
                 if (program != null) {
-                    add(place, protocolOf(submission, place, program));
+                    add(place, protocolOf(given, submission, place, program));
                 } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
                     throw new UnusableProtocolException(place, "it is given twice");
                 } else {
@@ -222,11 +222,11 @@ public final class OwnProtocols implements AutoCloseable {
         }
     }
 
-    private ProgramProtocol protocolOf(Path submission, Path place, Program program)
+    private ProgramProtocol protocolOf(Path given, Path submission, Path place, Program program)
             throws UnusableProtocolException {
         try {
             return safeguards instanceof Safeguards.Secret secret && program.isProcess()
-                    ? ConfinedCopy.of(submission, place, arguments, secret)
+                    ? ConfinedCopy.of(given, submission, place, arguments, secret)
                     : new ProgramProtocol(program.with(arguments));
         } catch (MissingToolException | IOException e) {
             throw UnusableProtocolException.ofMachine(place, String.valueOf(e.getMessage()));

@@ -274,20 +274,20 @@ class RaftLabTest {
         }
     }
 
-    /** In the sample, each task has one seed and each hunt a few runs. */
+    /** With a secret, so that programs are confined. In the sample, each task has one seed and each hunt a few runs. */
     private Path lab() throws IOException {
-        if (!Sample.isActive()) {
-            return LAB.resolve("lab.yaml");
-        }
         Path copy = Files.createDirectories(folder.resolve("lab"));
         try (Stream<Path> files = Files.list(LAB)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String text =
+                        Files.readString(file).replace("\ntasks:", "\nsecret: two boats\ntasks:");
                 Files.writeString(
                         copy.resolve(file.getFileName()),
-                        Files.readString(file)
-                                .replaceAll("runs: \\d+", "runs: 8")
-                                .replaceAll("seeds: \\d+", "seeds: 1")
-                                .replace(".yaml }", ".yaml, seeds: 1 }"));
+                        Sample.isActive()
+                                ? text.replaceAll("runs: \\d+", "runs: 8")
+                                        .replaceAll("seeds: \\d+", "seeds: 1")
+                                        .replace(".yaml }", ".yaml, seeds: 1 }")
+                                : text);
             }
         }
         return copy.resolve("lab.yaml");

@@ -139,13 +139,14 @@ class StudentProgramsTest {
     @Test
     @Tag("long")
     void filesNeedPrivateFolders() throws IOException {
-        assertThat(with("file", "grade lab.yaml --student a"))
+        assertThat(with("file", "grade lab.yaml --student a")).contains("20 of 20 points");
+        assertThat(with("file", "grade lab.yaml --student a --trusted"))
                 .contains("10 of 20 points", "'state.json'", "private-folders: true");
         assertThat(with("file", "verify restart.yaml")).endsWith("exit 1");
         Files.delete(folder.resolve("state.json"));
         Files.writeString(
                 folder.resolve("restart.yaml"), RESTART.replace("%s", "private-folders: true"));
-        assertThat(with("file", "grade lab.yaml --student a"))
+        assertThat(with("file", "grade lab.yaml --student a --trusted"))
                 .contains("20 of 20 points")
                 .doesNotContain("Note");
         assertThat(folder.resolve("state.json")).doesNotExist();

@@ -76,8 +76,9 @@ class UnattendedGradingTest {
     @Test
     void aMissingToolCostsNoPoints() throws Exception {
         write("steps.py", answering);
-        ProcessBuilder steps = grade("--with", "steps.py", "--student", "a");
-        ProcessBuilder waits = grade("--with", DICE.toAbsolutePath().toString(), "--student", "a");
+        ProcessBuilder steps = grade("--with", "steps.py", "--student", "a", "--trusted");
+        ProcessBuilder waits =
+                grade("--with", DICE.toAbsolutePath().toString(), "--student", "a", "--trusted");
         Path tools = Files.createDirectory(folder.resolve("tools"));
         Stream.of(steps, waits).forEach(one -> one.environment().put("PATH", tools.toString()));
         assertThat(output(steps, 2)).contains("Python 3 cannot be started");
@@ -101,8 +102,9 @@ class UnattendedGradingTest {
                 new ProcessBuilder("sh", "-c", hide, "sh", "true").start().waitFor() == 0,
                 "no mount namespaces");
         write("steps.py", answering);
-        ProcessBuilder steps = grade("--with", "steps.py", "--student", "a");
-        ProcessBuilder waits = grade("--with", DICE.toAbsolutePath().toString(), "--student", "a");
+        ProcessBuilder steps = grade("--with", "steps.py", "--student", "a", "--trusted");
+        ProcessBuilder waits =
+                grade("--with", DICE.toAbsolutePath().toString(), "--student", "a", "--trusted");
         for (ProcessBuilder one : List.of(steps, waits)) {
             one.command().addAll(0, List.of("sh", "-c", hide, "sh"));
             // On Linux, Java finds its own libraries through /proc.
@@ -131,7 +133,8 @@ class UnattendedGradingTest {
                 answering.replace(
                         "= me, peers",
                         "= me, peers\n        while peers: open('hanging', 'w').close()"));
-        Process grading = grade("--with", "hangs.py", "--student", "a").start();
+        Process grading =
+                grade("--with", "hangs.py", "--student", "a", "--trusted").start();
         while (grading.isAlive() && !Files.exists(folder.resolve("hanging"))) {
             Thread.sleep(20);
         }
@@ -162,8 +165,17 @@ class UnattendedGradingTest {
                                         "apt-get() { echo $*; }; export -f apt-get; bash source/setup.sh && XDG_CACHE_HOME=/dev/null bash run_autograder")
                                 .directory(folder.toFile()),
                         0))
-                .contains("ann@example.org", "gcc libc6-dev", "golang-1.23-go");
+                .contains("ann@example.org", "gcc libc6-dev", "bubblewrap", "golang-1.23-go");
         assertThat(folder.resolve("results/results.json")).content().contains("\"score\" : 20");
+        write("source/lab.yaml", "lab: Reads\ntasks: [{ title: one, scenario: 1.yaml }]");
+        assertThat(output(
+                        new ProcessBuilder(
+                                        "bash",
+                                        "-c",
+                                        "apt-get() { :; }; export -f apt-get; XDG_CACHE_HOME=/dev/null bash source/setup.sh")
+                                .directory(folder.toFile()),
+                        2))
+                .contains("add a line 'secret:'");
     }
 
     private ProcessBuilder grade(String... options) {
@@ -220,7 +232,8 @@ class UnattendedGradingTest {
         String go = System.getProperty("anachron.go");
         Path root = Path.of(output(new ProcessBuilder(go, "env", "GOROOT"), 0).strip());
         write("node.go", "package main\nfunc main() { panic(\"it was built\") }\n");
-        ProcessBuilder grading = grade("--with", "node.go", "--student", "a", "--task", "one");
+        ProcessBuilder grading =
+                grade("--with", "node.go", "--student", "a", "--task", "one", "--trusted");
         grading.command().add(1, "-Danachron.go=" + go);
         grading.environment().put("GOMODCACHE", String.valueOf(root.getParent()));
         assertThat(output(grading, 1)).contains("panic: it was built");
