@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Checks a student's classes against {@link AllowedMembers}, and loads none. It holds only for classes that Anachron has compiled
- * itself, since it trusts the bootstrap methods that the compiler chooses.
+ * itself, since it trusts the bootstrap methods that the compiler chooses. A process for each node would be too slow for a hunt.
  */
 final class AllowedCode {
     private static final int SHOWN = 20;

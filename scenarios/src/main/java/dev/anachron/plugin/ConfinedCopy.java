@@ -21,7 +21,11 @@ final class ConfinedCopy {
      * @throws IOException with the remedy, if this machine cannot keep the secret from it
      */
     static ProgramProtocol of(
-            Path given, Path submission, Path place, List<String> arguments, Safeguards.Secret secret)
+            Path given,
+            Path submission,
+            Path place,
+            List<String> arguments,
+            Safeguards.Secret secret)
             throws IOException, UnusableProtocolException {
         if (secret.lab().startsWith(submission.toRealPath())) {
             throw new IOException("it contains the lab; move the lab out of it");

@@ -54,7 +54,8 @@ class ConfinedGradingTest {
             script("tools/bwrap", "#!/bin/sh\nexit 1");
             assertThat(grade(2, "--submissions=class")).contains("not graded", "chmod 700");
             Files.setAttribute(folder.resolve("lab"), "unix:mode", 0700);
-            assertThat(grade(2, "--with=class/eve.sh", "--student=eve")).contains("class; close it");
+            assertThat(grade(2, "--with=class/eve.sh", "--student=eve"))
+                    .contains("class; close it");
             Files.setAttribute(folder.resolve("class"), "unix:mode", 0700);
         }
         script("class/python3", LOOKS); // named like an interpreter
