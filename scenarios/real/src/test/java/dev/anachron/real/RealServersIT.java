@@ -244,7 +244,7 @@ class RealServersIT {
     }
 
     private static boolean tellsVersion(String url, String options) {
-        String curl = "curl -q -fsk --noproxy * " + options + " " + url + "/version";
+        String curl = "curl -q -fsk --http1.1 --noproxy * " + options + " " + url + "/version";
         try {
             return new ProcessBuilder(curl.split(" +")).start().onExit().join().exitValue() == 0;
         } catch (IOException e) {
