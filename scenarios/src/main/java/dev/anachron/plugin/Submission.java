@@ -30,7 +30,8 @@ final class Submission {
                 // A Python environment has links of its own. Only a zip would be opened there.
                 if (isIgnored(place, file) && !SourceZip.isNamedLikeOne(file)) {
                     continue;
-                } else if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                }
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                     files.add(file);
                 } else if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
                     throw new UnusableProtocolException(

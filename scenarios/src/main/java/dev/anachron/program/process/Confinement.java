@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public final class Confinement implements Launcher {
     private static final List<String> SYSTEM =
             List.of("/usr", "/bin", "/lib", "/lib64", "/etc/ld.so.cache", "/etc/alternatives");
+    private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final String BUBBLEWRAP =
             "bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL"
                     + " --proc /proc --remount-ro /proc --dev /dev --tmpfs /tmp";
@@ -48,7 +49,7 @@ public final class Confinement implements Launcher {
     private final Path code = Files.createDirectory(home.resolve("code"));
     private final Path nodes = Files.createDirectory(home.resolve("nodes"));
     private final Set<Path> readable = new CopyOnWriteArraySet<>();
-    private volatile String searchPath = "/usr/local/bin:/usr/bin:/bin";
+    private volatile String searchPath = SYSTEM_PATH;
 
     private Confinement(boolean inBubblewrap) throws IOException {
         this.inBubblewrap = inBubblewrap;
@@ -246,7 +247,7 @@ public final class Confinement implements Launcher {
                     .forEach(this::show);
             show(one);
         }
-        searchPath = tool.toAbsolutePath().getParent() + ":" + searchPath;
+        searchPath = tool.toAbsolutePath().getParent() + ":" + SYSTEM_PATH;
     }
 
     private void show(Path part) {
