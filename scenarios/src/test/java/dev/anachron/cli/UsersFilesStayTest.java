@@ -238,6 +238,23 @@ class UsersFilesStayTest {
     }
 
     @Test
+    void anEditedTableOfGradesStays() throws IOException {
+        Path lab = Path.of("../docs/labs/backup-store");
+        write("lab/answers.yaml", Files.readString(lab.resolve("answers.yaml")));
+        write("lab/lab.yaml", "lab: L\nsecret: mine\ntasks: [{ title: one, scenario: answers.yaml, seeds: 1 }]\n");
+        write("class/ann.java", Files.readString(lab.resolve("step-1/BackupStore.java")));
+        String grade = "grade @lab/lab.yaml --submissions @class --out @g";
+        assertThat(ran(grade).code()).isZero();
+        write("g/grades.csv", "bob,5,handed in late\n");
+        assertRefused(grade, "grades.csv has been changed");
+
+        Files.delete(top.resolve("g/.anachron-files"));
+        Files.delete(top.resolve("g/ann/.anachron-files"));
+        assertThat(ran(grade).err()).contains("kept as " + top.resolve("g/grades.earlier.csv"));
+        assertThat(top.resolve("g/grades.earlier.csv")).content().contains("handed in late");
+    }
+
+    @Test
     void reportAddsPicturesAndDeletesNone() throws IOException {
         ran("run @miss.yaml --charts why,steps --out @r");
         Path sheet = top.resolve("r/charts/contact-sheet.png");

@@ -12,6 +12,7 @@ import dev.anachron.result.ListedFolder;
 import dev.anachron.result.ShutdownHook;
 import dev.anachron.teach.grade.GradeFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,6 +85,13 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                     + "] " + student + ": "
                     + (points.isEmpty() ? "" : points + " of " + lab.points() + " points")
                     + (remark.isEmpty() ? "" : " (" + remark + "; see " + files.log() + ")"));
+            if (exit == Exit.USAGE && !Files.exists(file)) {
+                // The machine or the lab is to blame, so the teacher needs the remedy.
+                new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                        .lines()
+                        .limit(1)
+                        .forEach(cause -> progress.accept("  " + cause));
+            }
         }
         all.complete(GradeFiles.TABLE);
         return whole;
