@@ -114,6 +114,7 @@ class ThreeBrowsersIT {
                     browser.until("window.arrived !== false");
                 }
                 case "Take over" -> browser.click(TAKE_OVER);
+                case "‹ Back" -> browser.click("//dialog//button[. = '‹ Back']");
                 default -> browser.click("//*[self::button or self::summary][. = '" + step + "']");
             }
         }

@@ -102,7 +102,7 @@ function followChanges(scrolls) {
     }
     place.arriving = false;
     if (isShown && session.stage !== before) {
-      session.linked = openAddress(session.stage, scrolls && isLanding());
+      session.linked = openAddress(/** @type {!Stage} */ (session.stage), scrolls && isLanding());
     }
     if (isShown) {
       place.settle(readPlace(fragment).part);

@@ -57,8 +57,8 @@ class Experiment {
     /** Ends when the fragment has the latest change. */
     this.packing = Promise.resolve();
     this.draft = new Draft();
-    /** Tells a link that waits for its run whether that is shown, or the reader has changed something first. */
-    this.arrived = (/** boolean */ isShown) => {};
+    /** @type {function(boolean)} tells a link whether its run is shown, or the reader has changed something first */
+    this.arrived = () => {};
     this.cancel = new AbortController();
   }
 
@@ -268,7 +268,7 @@ class Experiment {
   rested() {
     const arrived = this.arrived;
     this.tell();
-    this.packing.then(() => arrived(true));
+    this.packing.then(() => true).then(arrived);
   }
 
   /** The knobs of an edited scenario, turned as a link says. */

@@ -136,13 +136,13 @@ export class HowOften {
 
   /** @return {void} */
   draw() {
-    const count = this.count;
     this.button.textContent = this.isRunning() ? 'Stop' : 'How often?';
     this.box.setAttribute('aria-busy', String(this.isRunning()));
-    if (count === null) {
+    if (this.count === null) {
       patch(this.box, []);
       return;
     }
+    const count = this.count;
     const done = count.runs.length;
     const idle = count.runs.filter(run => run.undisturbed).length;
     const progress = this.isRunning() ? `Running seed ${Math.min(done + 1, SEEDS)} of ${SEEDS} …`

@@ -8,7 +8,7 @@ const VALUES_AT_MOST = 40;
 /** @return {!Map<string, ?>} */
 function stored() {
   try {
-    return new Map(/** @type {?} */ (JSON.parse(sessionStorage.getItem(KEY) || '[]')));
+    return new Map(/** @type {?} */ (JSON.parse(window.sessionStorage.getItem(KEY) || '[]')));
   } catch (refused) {
     return new Map();
   }
@@ -35,7 +35,7 @@ export function remember(name, value) {
   values.set(name, value);
   for (let count = VALUES_AT_MOST; count > 0; count >>= 1) {
     try {
-      sessionStorage.setItem(KEY, JSON.stringify(Array.from(values).slice(-count)));
+      window.sessionStorage.setItem(KEY, JSON.stringify(Array.from(values).slice(-count)));
       return;
     } catch (refused) {
       // Fewer values may fit.

@@ -69,7 +69,7 @@ export function followTakeOver(fragment) {
     const notes = address.notes();
     const isOwn = Boolean(notes['own']) || isOwnSolution(fragment);
     address.note({ 'report': notes['report'] ?? place.shown() });
-    open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked(challenge ? { ...link, start } : link, isOwn)));
+    open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked({ start: challenge ? start : link.start, plan: link.plan, atNanos: link.atNanos }, isOwn)));
   } else if (challenge) {
     open('', () => Promise.resolve({ start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos: challenge.fromNanos }));
   } else {
