@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TranscriptsTest {
     private static final String HISTORIES = "src/test/resources/dev/anachron/histories/good/";
     /** Words of the commands below that stand for a path in the test's own folder. */
-    private static final String PATH = "(good|bad|idle|vain|nowhere|result|set|four)(/.*|\\.yaml)?|\\.";
+    private static final String PATH =
+            "(good|bad|idle|vain|nowhere|result|set|four)(/.*|\\.yaml)?|\\.";
 
     @TempDir
     private Path folder;

@@ -241,7 +241,9 @@ class UsersFilesStayTest {
     void anEditedTableOfGradesStays() throws IOException {
         Path lab = Path.of("../docs/labs/backup-store");
         write("lab/answers.yaml", Files.readString(lab.resolve("answers.yaml")));
-        write("lab/lab.yaml", "lab: L\nsecret: mine\ntasks: [{ title: one, scenario: answers.yaml, seeds: 1 }]\n");
+        write(
+                "lab/lab.yaml",
+                "lab: L\nsecret: mine\ntasks: [{ title: one, scenario: answers.yaml, seeds: 1 }]\n");
         write("class/ann.java", Files.readString(lab.resolve("step-1/BackupStore.java")));
         String grade = "grade @lab/lab.yaml --submissions @class --out @g";
         assertThat(ran(grade).code()).isZero();
