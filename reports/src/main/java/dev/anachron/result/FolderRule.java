@@ -76,7 +76,6 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         for (String path : paths) {
             if (written.exists(path) && !stays(path)) {
                 written.checkReplaceable(path);
-                WriteProtection.check(target.resolve(path).resolveSibling(""));
             }
         }
     }

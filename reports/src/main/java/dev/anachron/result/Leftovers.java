@@ -40,13 +40,22 @@ final class Leftovers {
             Path folder = Objects.requireNonNull(target.toAbsolutePath().getParent());
             for (String name : FreshFolder.names(folder)) {
                 Matcher parts = leftover.matcher(name);
-                if (parts.matches() && hasEnded(Long.parseLong(parts.group(1)))) {
+                if (parts.matches()
+                        && hasEnded(Long.parseLong(parts.group(1)))
+                        && !isBackup(folder.resolve(name), parts)) {
                     remove(folder.resolve(name), parts.group(2), target);
                 }
             }
         } catch (IOException | UncheckedIOException e) {
             // Nothing is lost, since the next write tries again.
         }
+    }
+
+    /** A user's backup can have such a name, with a date. A retired folder has a shorter number, and Anachron's files. */
+    private static boolean isBackup(Path folder, Matcher parts) {
+        return parts.group(2).equals(OLD)
+                && (parts.group(1).length() >= "yyyymmdd".length()
+                        || StoredFolders.identity(folder).isEmpty());
     }
 
     /** Without {@code /proc}, Java sees no process at all, not even its own. */

@@ -110,7 +110,11 @@ public final class ResultFolder {
         }
     }
 
-    private static List<String> ofResult(Path named, String scenario) throws CannotWriteException {
+    private static List<String> ofResult(Path named, String scenario)
+            throws IOException, CannotWriteException {
+        if (WrittenFiles.hasChecksums(named) && !Files.exists(named.resolve(ResultFiles.RESULT))) {
+            return List.of();
+        }
         StoredResult there = storedIn(named);
         if (!there.scenario().equals(scenario)) {
             throw new CannotWriteException(named + " holds a result of '" + there.scenario()

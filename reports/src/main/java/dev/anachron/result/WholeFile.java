@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * Writes a single file as a whole or not at all. A file with other content is replaced only by force, and an input never. It follows links, writes
@@ -17,6 +18,9 @@ import java.util.Arrays;
 public final class WholeFile {
     /** More links count as a cycle, as in Linux. */
     private static final int LINKS = 40;
+
+    private static final Pattern DESCRIPTOR =
+            Pattern.compile("/dev/std(out|err)|/(dev|proc/\\w+)/fd/\\d+");
 
     private final Path named;
     private final Path target;
@@ -78,11 +82,12 @@ public final class WholeFile {
      * may lead to a regular file.
      */
     private static boolean isStream(Path path) {
-        Path whole = path.toAbsolutePath();
-        boolean special = whole.startsWith("/dev") || whole.startsWith("/proc");
         return Files.exists(path)
                 && !Files.isDirectory(path)
-                && (special || !Files.isRegularFile(path));
+                && (!Files.isRegularFile(path)
+                        || DESCRIPTOR
+                                .matcher(path.toAbsolutePath().normalize().toString())
+                                .matches());
     }
 
     /** The target of a link, which may not exist. */
@@ -169,7 +174,7 @@ public final class WholeFile {
             InputFiles.checkNotAmong(target);
             Leftovers.fresh(target).toFile().deleteOnExit(); // also if the program is interrupted
             Path fresh = beside(target, content);
-            if (force || !Files.exists(target)) {
+            if (force || !Files.exists(target) || Files.size(target) == 0) {
                 Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
             } else if (Files.mismatch(fresh, target) >= 0) {
                 throw otherContent();

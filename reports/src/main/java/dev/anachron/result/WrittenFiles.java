@@ -64,16 +64,16 @@ final class WrittenFiles {
             names.in(named).stream().filter(written::exists).forEach(written::addByName);
             return written;
         }
-        String other = lines.get(0).substring(HEADING.length());
-        if (!other.equals(written.kind)) {
-            throw new CannotWriteException(
-                    named + " holds " + other + ", not " + written.kind + "; choose another --out");
-        }
         for (String line : lines) {
             Matcher file = LINE.matcher(line);
-            if (file.matches()) {
+            if (file.matches() && written.exists(file.group(2))) {
                 written.add(file.group(2), file.group(1));
             }
+        }
+        String other = lines.get(0).substring(HEADING.length());
+        if (!other.equals(written.kind) && !written.paths().isEmpty()) {
+            throw new CannotWriteException(
+                    named + " holds " + other + ", not " + written.kind + "; choose another --out");
         }
         return written;
     }
@@ -117,6 +117,7 @@ final class WrittenFiles {
     /** The rule of every folder: a file is replaced only if Anachron wrote it, it is unchanged, and the command does not read it. */
     void checkReplaceable(String path) throws IOException, CannotWriteException {
         Path file = named.resolve(path);
+        WriteProtection.check(file.resolveSibling(""));
         if (!exists(path)) {
             return;
         }

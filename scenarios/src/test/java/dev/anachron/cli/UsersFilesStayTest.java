@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +185,31 @@ class UsersFilesStayTest {
     }
 
     @Test
+    void whatAUserDeletedOrEmptiedIsNotInTheWay() throws IOException {
+        ran(RUN);
+        write("empty.csv", "");
+        assertThat(ran("export @r --format csv --out @empty.csv").code()).isZero();
+        Files.delete(top.resolve("r/result.json"));
+        assertThat(ran(RUN).code()).isZero();
+        try (Stream<Path> files = Files.list(top.resolve("r"))) {
+            for (Path file :
+                    files.filter(one -> !one.endsWith(".anachron-files")).toList()) {
+                Files.delete(file);
+            }
+        }
+        assertThat(ran("sweep @miss.yaml --seeds 1..2 --out @r").code()).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileIsNoDeviceBecauseOfItsPath() throws IOException {
+        ran(RUN);
+        assertRefused(
+                "export @r --format csv --out /proc/self/root" + top.resolve("miss.yaml"),
+                "--force");
+    }
+
+    @Test
     void anEditedScenarioStaysProtectedAfterItHasRun() throws IOException {
         ran(RUN);
         write("r/scenario.yaml", "# my remark\n");
@@ -287,18 +313,20 @@ class UsersFilesStayTest {
 
     @Test
     void leftoversOfEndedProcessesAreRemoved() throws IOException {
-        long ended = Integer.MAX_VALUE;
+        long ended = 9_999_999; // above the highest process number of Linux
         long running = ProcessHandle.current().parent().orElseThrow().pid();
         ran(RUN);
         write("r/charts/mine.png", "my drawing");
         Files.move(top.resolve("r"), top.resolve(".r." + ended + ".old"));
         write(".r." + ended + ".new/trace.jsonl", "half");
         write(".x.csv." + ended + ".new", "half");
+        write(".r.20260104.old/notes.txt", "my backup");
         write(".r." + running + ".new/trace.jsonl", "half");
         ran(RUN);
         ran("export @r --format csv --out @x.csv");
         assertThat(top.toFile().list())
-                .containsExactlyInAnyOrder("miss.yaml", "r", "x.csv", ".r." + running + ".new");
+                .containsExactlyInAnyOrder(
+                        "miss.yaml", "r", "x.csv", ".r.20260104.old", ".r." + running + ".new");
         assertThat(top.resolve("r/charts/mine.png")).hasContent("my drawing");
     }
 

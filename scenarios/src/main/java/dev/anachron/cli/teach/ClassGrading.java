@@ -45,7 +45,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
         ListedFolder all = GradeFiles.ofClass(out);
         all.check(List.of(GradeFiles.TABLE));
         for (Path code : submissions) {
-            GradeFiles.of(out, student(code)).check();
+            GradeFiles.of(out, student(code)).checkWithLog();
         }
         Path log = TemporaryFolders.untilExit("anachron-grade").resolve("log");
         boolean whole = true;

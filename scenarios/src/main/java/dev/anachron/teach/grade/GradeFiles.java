@@ -39,8 +39,14 @@ public record GradeFiles(Path folder) {
 
     /** Fails if the files could not be written. */
     public void check() throws CannotWriteException {
-        listed().check(NAMES);
+        listed().check(List.of(POINTS, JUNIT, SCENARIO));
         ResultFolder.check(failure(), Grade.Hint.SCENARIO);
+    }
+
+    /** As {@link #check}, for a student of a class, who also gets a log. */
+    public void checkWithLog() throws CannotWriteException {
+        check();
+        listed().check(List.of(LOG));
     }
 
     private ListedFolder listed() {
