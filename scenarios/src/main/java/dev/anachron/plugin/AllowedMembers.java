@@ -23,8 +23,8 @@ final class AllowedMembers {
             java/util/concurrent/(Callable|Concurrent(Navigable)?Map|Concurrent(Linked|SkipList)\\w+|CopyOnWrite\\w+|\\w*Blocking(Queue|Deque)|\\w+Exception)
             java/util/concurrent/atomic/(Atomic(Integer|Long|Boolean|Reference)(Array)?|(Long|Double)Adder)
             java/util/concurrent/locks/(Reentrant)?(ReadWrite)?Lock(\\$\\w+)?
-            java/io/(Serializable|Closeable|(Unchecked)?IOException|StringWriter|(ByteArray|Data)(In|Out)putStream)
-            java/(nio/ByteBuffer|nio/charset/StandardCharsets|security/MessageDigest|time/Duration|time/temporal/ChronoUnit)
+            java/io/(Serializable|Closeable|(Unchecked)?IOException|(String|Buffered)?(Reader|Writer)|(ByteArray|Data)?(In|Out)putStream)
+            java/(nio/Byte(Buffer|Order)|nio/charset/(StandardCharsets|Charset)|security/MessageDigest|text/(Decimal|Number)Format|time/(Duration|Instant)|time/temporal/ChronoUnit)
             dev/anachron/((spi|base)/[\\w$]+|program/JavaProgram)
             """);
 
@@ -35,12 +35,14 @@ final class AllowedMembers {
             java/lang/System\\.(out|err|(arraycopy|lineSeparator|identityHashCode)\\(.*)
             java/(io/Print(Stream|Writer)|lang/IO)\\.(print|println|printf|format|append|write|flush)\\(.*
             java/io/PrintWriter\\.<init>\\(Ljava/io/(Writer|OutputStream);.*
+            java/util/Scanner\\.(<init>\\(Ljava/lang/String;.*|[a-z].*)
             java/util/concurrent/ConcurrentHashMap(\\$KeySetView)?\\.[\\w<>]+\\((?!J).*
             java/util/concurrent/TimeUnit\\.([A-Z]+|(to\\w+|convert|valueOf|values|ordinal|name)\\(.*)
             """);
 
     private static final Pattern REFUSED = anyOf("""
             java/lang/(Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean)
+            java/time/Instant\\.now
             java/util/(Locale\\.setDefault|Arrays\\.parallel\\w+|stream/Gatherers\\.mapConcurrent)
             """);
 

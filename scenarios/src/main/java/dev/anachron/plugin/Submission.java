@@ -22,18 +22,19 @@ final class Submission {
 
     private Submission() {}
 
-    /** Its plain files. It refuses links, which could lead to the lab or to another student. */
+    /** Its plain files. Links could lead to the lab or to another student, so they are left out, and refused if they would be read as code. */
     static List<Path> files(Path place) throws UnusableProtocolException {
         try (Stream<Path> all = Files.walk(place)) {
             List<Path> files = new ArrayList<>();
             for (Path file : all.toList()) {
-                // A Python environment has links of its own. Only a zip would be opened there.
-                if (isIgnored(place, file) && !SourceZip.isNamedLikeOne(file)) {
-                    continue;
-                }
                 if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                    files.add(file);
-                } else if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                    if (!isOfTools(place, file)) {
+                        files.add(file);
+                    }
+                } else if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                        && (file.equals(place)
+                                || SourceZip.isNamedLikeOne(file)
+                                || (isSource(file) && !isIgnored(place, file)))) {
                     throw new UnusableProtocolException(
                             place,
                             "'" + file.getFileName()
@@ -46,8 +47,28 @@ final class Submission {
         }
     }
 
+    private static boolean isSource(Path file) {
+        return file.toString().matches(".*\\.(py|go|java)");
+    }
+
+    /** Whether the file cannot be the program. */
     private static boolean isIgnored(Path place, Path file) {
-        return place.relativize(file).toString().matches("(?s)(.*[/\\\\])?(\\.|__MACOSX|venv).*");
+        return isOfTools(place, file)
+                || place.relativize(file).toString().matches("(?s)(.*[/\\\\])?\\..*");
+    }
+
+    /** Whether the file is in a folder of Git or macOS, or in a Python environment, which PEP 405 marks by {@code pyvenv.cfg}. */
+    private static boolean isOfTools(Path place, Path file) {
+        Path folder = place;
+        for (Path name : place.relativize(file)) {
+            folder = folder.resolve(name);
+            if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+                    && (name.toString().matches("\\.git|__MACOSX|\\.?venv")
+                            || Files.exists(folder.resolve("pyvenv.cfg")))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -74,9 +95,7 @@ final class Submission {
                             .anyMatch(file -> file.toString().matches(".*\\.(class|jar)"))) {
                 return place;
             }
-            List<Path> sources = files.stream()
-                    .filter(file -> file.toString().matches(".*\\.(py|go|java)"))
-                    .toList();
+            List<Path> sources = files.stream().filter(Submission::isSource).toList();
             Set<Path> programs = new TreeSet<>();
             for (Path file : sources) {
                 if (sources.size() == 1

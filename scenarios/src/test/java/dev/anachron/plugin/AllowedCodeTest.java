@@ -79,6 +79,8 @@ class AllowedCodeTest {
                         Stream.of(new Entry(1)).map(Entry::term).collect(Collectors.toCollection(TreeSet::new));
                         java.time.Duration.ofMillis(TimeUnit.SECONDS.toMillis(1)).toNanos();
                         try (StringWriter text = new StringWriter()) { new Lost().printStackTrace(new PrintWriter(text)); }
+                        new Scanner(new BufferedReader(new StringReader("1")).readLine()).nextInt();
+                        new java.text.DecimalFormat("0").format(java.time.Instant.ofEpochMilli(1).getNano());
                         getClass().getSimpleName().getBytes(java.nio.charset.StandardCharsets.UTF_8);
                     }
                 }

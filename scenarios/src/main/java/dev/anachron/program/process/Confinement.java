@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -66,10 +67,12 @@ public final class Confinement implements Launcher {
      * @throws IOException with the remedy, if this machine has none
      */
     public static Confinement hiding(List<Path> folders) throws IOException {
-        boolean inBubblewrap = hasBubblewrap();
+        Optional<String> failure = failure(bubblewrap(), "true");
+        boolean inBubblewrap = failure.isEmpty();
         if (!inBubblewrap && !succeeds(asOtherUser(), "true")) {
             throw new IOException("programs cannot be confined here; install bubblewrap and allow"
-                    + " its user namespaces, use WSL or a container as root, or give --trusted");
+                    + " its user namespaces, use WSL or a container as root, or give --trusted ("
+                    + failure.get() + ")");
         }
         Confinement confinement = new Confinement(inBubblewrap);
         confinement.probe(folders);
@@ -103,18 +106,23 @@ public final class Confinement implements Launcher {
     }
 
     private static boolean succeeds(List<String> words, String last) {
+        return failure(words, last).isEmpty();
+    }
+
+    /** Why this way cannot start a program, if it cannot. */
+    private static Optional<String> failure(List<String> words, String last) {
         try {
-            return new ProcessBuilder(Stream.concat(words.stream(), Stream.of(last))
-                                    .toList())
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue()
-                    == 0;
+            Process trial = new ProcessBuilder(
+                            Stream.concat(words.stream(), Stream.of(last)).toList())
+                    .redirectErrorStream(true)
+                    .start();
+            String printed =
+                    new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return trial.onExit().join().exitValue() == 0
+                    ? Optional.empty()
+                    : Optional.of(printed.strip().replaceAll("\\R", " "));
         } catch (IOException notInstalled) {
-            return false;
+            return Optional.of(words.get(0) + " cannot be started");
         }
     }
 

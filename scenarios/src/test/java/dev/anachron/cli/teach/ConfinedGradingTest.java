@@ -118,7 +118,14 @@ class ConfinedGradingTest {
         Files.createSymbolicLink(
                 Files.createDirectory(folder.resolve("class/cem")).resolve("venv.zip"), ann);
         write("class/dan.jar", "");
-        write("class/fay/node.py", Files.readString(DICE));
+        write("class/fay/node.py", "import venv_utils\n" + Files.readString(DICE));
+        write(
+                "class/fay/venv_utils.py",
+                "import os; open(os.path.dirname(__file__) + '/.settings')");
+        write("class/fay/.settings", "");
+        write("class/fay/env/pyvenv.cfg", "");
+        Files.createSymbolicLink(folder.resolve("class/fay/env/os.py"), ann);
+        Files.createSymbolicLink(folder.resolve("class/fay/README.md"), ann);
         write("class/fay/old/Node.class", "");
         Files.createSymbolicLink(
                 Files.createDirectory(folder.resolve("class/fay/.venv")).resolve("python"), ann);
