@@ -77,6 +77,31 @@ class KeptWorkTest {
     }
 
     @Test
+    void aTextThatHasRunIsInTheEditorOfTheBarePage(Screen screen) {
+        try (Opened opened = editing(screen)) {
+            String bare = opened.page().url().replaceFirst("#.*", "");
+            text(opened).fill(WRITTEN);
+            take(opened, "Run; away");
+            opened.page().navigate(bare);
+            assertThat(text(opened.rested()).inputValue()).isEqualTo(WRITTEN);
+        }
+    }
+
+    @Test
+    void anotherTakeOverBeginsAtAMovedPlayhead(Screen screen) {
+        try (Opened opened =
+                screen.running(screen.pages().dethroned(), "#variant-1@5s").rested()) {
+            take(opened, "Take over");
+            TakeOverTest.click(opened, "n2; n2: Crash");
+            take(opened, "‹ Back");
+            opened.page().evaluate("location.hash = '#variant-1@2.1s'");
+            take(opened.rested(), "Take over");
+            assertThat(opened.page().evaluate("Anachron.takenOver.run.stage.at / 1e9"))
+                    .isEqualTo(2.1);
+        }
+    }
+
+    @Test
     void aCorrectedTextRunsAtOnceAndSaysSoInSight(Screen screen) {
         try (Opened opened = editing(screen)) {
             text(opened).fill(MISTAKEN);

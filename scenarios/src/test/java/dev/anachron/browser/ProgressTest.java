@@ -89,6 +89,26 @@ class ProgressTest {
     }
 
     @Test
+    void aQuestionThatWasSkippedInAFinishedRoundStaysWrong(Screen screen) {
+        try (Opened opened = site(screen)) {
+            visit(opened, FIRST);
+            Page page = opened.ready().page();
+            Locator choices = page.locator(".walkthrough .choice");
+            while (choices.count() == 0) {
+                page.locator(".choices .next").click();
+            }
+            choices.nth(RIGHT).click();
+            while (page.locator(".question .ways").count() == 0) {
+                page.keyboard().press("ArrowRight");
+            }
+            visit(opened, FIRST);
+            page.reload();
+            finish(opened, RIGHT);
+            assertThat(results(opened)).isEqualTo(TITLE + ": 1 of 2");
+        }
+    }
+
+    @Test
     void theFirstAnswersAreShownAndCopiedUntilTheyAreReset(Screen screen) {
         try (Opened opened = site(screen)) {
             Page page = opened.page();

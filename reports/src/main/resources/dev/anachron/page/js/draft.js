@@ -17,14 +17,14 @@ export class Draft {
   }
 
   /**
-   * The draft of this entry of the history. A new entry goes on with the last draft if it shows the same scenario.
+   * The draft of this entry of the history. A new entry goes on with the last draft if it shows the same scenario, or if its address names none.
    *
    * @param {string} yaml
    * @return {!Draft}
    */
   static open(yaml) {
     const last = recall('last draft');
-    const draft = new Draft(address.notes()['draft'] ?? (recall(last)?.yaml === yaml ? last : undefined));
+    const draft = new Draft(address.notes()['draft'] ?? (recall(last)?.yaml === yaml || address.fragment() === '' ? last : undefined));
     address.note({ 'draft': draft.name });
     draft.keep(yaml);
     return draft;

@@ -101,6 +101,9 @@ export class LessonAttempt {
     const looksBack = finished && JSON.stringify(round) === JSON.stringify(before);
     keepLesson(this.name, { step: number, round, finished: ends || looksBack });
     if (ends && this.steps.some((step, i) => step.ask && this.key(i) in first)) {
+      // The reader has now seen all answers, so a skipped question stays wrong.
+      const skipped = this.steps.flatMap((step, i) => (step.ask ? [[this.key(i), false]] : []));
+      keepLesson(this.name, { first: { ...Object.fromEntries(skipped), ...first } });
       keepScore(this.name, this.title, this.outOfAll(i => first[this.key(i)] === true));
     }
   }

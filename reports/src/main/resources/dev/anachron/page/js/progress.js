@@ -8,6 +8,8 @@ const SOLVED = 'anachron-solved';
 const RESULTS = 'anachron-results';
 /** This key stores each lesson's answers, and where the reader left it. */
 const LESSONS = 'anachron-lessons';
+/** This key counts the resets, so that work from before one is not counted again. */
+const RESETS = 'anachron-resets';
 /** A browser may refuse to remember anything; then results last as long as the page. */
 const unsaved = new Map();
 
@@ -119,6 +121,12 @@ export function forgetLesson(name) {
 /** @return {void} */
 export function forgetAll() {
   [LESSONS, RESULTS, SOLVED].forEach(key => write(key, {}));
+  put(RESETS, 'round', roundOfResults() + 1);
+}
+
+/** @return {number} from 1; each reset of all results begins a new round */
+export function roundOfResults() {
+  return Number(read(RESETS)['round']) || 1;
 }
 
 /**

@@ -1,4 +1,5 @@
 // The tab remembers each run that was taken over, with all its steps, for Undo after a reload and for another take-over.
+import { roundOfResults } from './progress.js';
 import { recall, remember } from './tab.js';
 
 /**
@@ -8,7 +9,7 @@ import { recall, remember } from './tab.js';
  * @param {number} atNanos
  */
 export function keepPlans(start, plans, borrowed, atNanos) {
-  remember('taken ' + start, { plans, borrowed, atNanos });
+  remember(`taken ${roundOfResults()} ${start}`, { plans, borrowed, atNanos });
 }
 
 /**
@@ -18,7 +19,7 @@ export function keepPlans(start, plans, borrowed, atNanos) {
  * @return {?{plans: !Array<!Plan>, borrowed: !Array<!TakenAction>, atNanos: number}}
  */
 export function keptPlans(start) {
-  const kept = recall('taken ' + start);
+  const kept = recall(`taken ${roundOfResults()} ${start}`);
   const known = new Map();
   const same = (/** ? */ value) => {
     const key = JSON.stringify(value);

@@ -4,7 +4,7 @@ import { clusterView } from './cluster.js';
 import { saveFile } from './editor.js';
 import { button, make, patch, sketch } from './elements.js';
 import { onwardLinks } from './lesson.js';
-import { copyResults } from './progress.js';
+import { copyResults, roundOfResults } from './progress.js';
 import { shareLink } from './page.js';
 import { session } from './session.js';
 import { TakeOver } from './takeover.js';
@@ -213,7 +213,7 @@ export class TakeOverScreen {
     this.written = run.plan();
     return run.fragment().then(fragment => {
       if (this.run !== null) {
-        address.replace(fragment, { 'own': run.isOwn() });
+        address.replace(fragment, { 'own': run.isOwn() && roundOfResults() });
       }
     });
   }

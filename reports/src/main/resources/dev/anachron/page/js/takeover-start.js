@@ -2,8 +2,9 @@
 import { address } from './address.js';
 import { make, press } from './elements.js';
 import { place } from './place.js';
-import { isOwnSolution } from './progress.js';
+import { isOwnSolution, roundOfResults } from './progress.js';
 import { session } from './session.js';
+import { recall, remember } from './tab.js';
 import { TakeOver } from './takeover.js';
 import { keptPlans } from './takeover-memory.js';
 import { TakeOverScreen } from './takeover-screen.js';
@@ -33,9 +34,11 @@ function open(title, source, party = '') {
  * @param {string=} party
  */
 function enter(title, { yaml, sets, seed }, variant, atNanos, party) {
+  const hasMoved = recall('taken at') !== atNanos;
+  remember('taken at', atNanos);
   const begin = start => {
     const kept = keptPlans(start);
-    return kept && kept.plans.length > 1 ? { ...kept, start, atNanos: Math.max(atNanos, kept.atNanos) }
+    return kept && kept.plans.length > 1 ? { ...kept, start, atNanos: hasMoved ? atNanos : kept.atNanos }
       : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
   };
   place.write();
@@ -58,6 +61,18 @@ function linked({ start, plan, atNanos }, isOwn) {
 }
 
 /**
+ * An exercise goes on with the reader's own actions.
+ *
+ * @param {string} start
+ * @param {number} atNanos
+ * @return {!TakenStart}
+ */
+function begun(start, atNanos) {
+  const kept = keptPlans(start);
+  return kept && kept.borrowed.length === 0 ? { ...kept, start } : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
+}
+
+/**
  * Opens or closes a take-over as an address says. An exercise keeps its own scenario, whatever a link says.
  *
  * @param {string} fragment
@@ -67,11 +82,11 @@ export function followTakeOver(fragment) {
   const { challenge, yaml: start } = session.experiment.original;
   if (fragment.startsWith('#take=')) {
     const notes = address.notes();
-    const isOwn = Boolean(notes['own']) || isOwnSolution(fragment);
+    const isOwn = notes['own'] === roundOfResults() || isOwnSolution(fragment);
     address.note({ 'report': notes['report'] ?? place.shown() });
     open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked({ start: challenge ? start : link.start, plan: link.plan, atNanos: link.atNanos }, isOwn)));
   } else if (challenge) {
-    open('', () => Promise.resolve({ start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos: challenge.fromNanos }));
+    open('', () => Promise.resolve(begun(start, challenge.fromNanos)));
   } else {
     session.takenOver?.close();
   }
