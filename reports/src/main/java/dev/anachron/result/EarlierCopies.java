@@ -62,7 +62,6 @@ public final class EarlierCopies {
 
     /** The line that names the version is no difference. */
     private static String content(Path file) throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1)
-                .replaceFirst("^" + Pattern.quote(ResultFiles.WRITTEN_BY) + ".*\n", "");
+        return ScenarioHeader.removed(Files.readString(file, StandardCharsets.ISO_8859_1));
     }
 }

@@ -26,9 +26,6 @@ public final class ResultFiles {
     static final String CHARTS = "charts";
     public static final String PAGE = "report.html";
 
-    /** The beginning of a stored scenario. */
-    static final String WRITTEN_BY = "# Written by Anachron ";
-
     /** The data of the page. */
     static final String PAGE_DATA = "report.json";
 
@@ -52,14 +49,16 @@ public final class ResultFiles {
     public static SortedMap<String, Content> ofVerdicts(Report report, ScenarioTexts texts) {
         ResultFiles result = new ResultFiles();
         boolean several = report.variants().size() > 1;
-        String version =
-                WRITTEN_BY + report.version() + ". Another version may give other events.\n";
-        result.add(SCENARIO, version + (several ? texts.whole() : only(report, texts)));
+        String version = report.version();
+        result.add(
+                SCENARIO,
+                ScenarioHeader.added(version, several ? texts.whole() : only(report, texts)));
         result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
         if (several) {
             for (Judged judged : report.variants()) {
                 String name = judged.variant().name();
-                result.add(name + "/" + SCENARIO, version + texts.variant(name));
+                result.add(
+                        name + "/" + SCENARIO, ScenarioHeader.added(version, texts.variant(name)));
             }
         }
         return result.files;

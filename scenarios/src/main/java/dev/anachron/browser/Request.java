@@ -2,6 +2,7 @@ package dev.anachron.browser;
 
 import dev.anachron.load.Overrides;
 import dev.anachron.load.Source;
+import dev.anachron.load.stored.StoredScenario;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public record Request(
     }
 
     Source source() {
-        return new Source("scenario.yaml", yaml);
+        return StoredScenario.ifHeaded(new Source("scenario.yaml", yaml));
     }
 
     Overrides overrides() {

@@ -6,12 +6,12 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
-import dev.anachron.load.Problem;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.SyllabusReader;
-import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.knob.Knob;
+import dev.anachron.load.stored.StoredScenario;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.VariantView;
@@ -140,6 +140,11 @@ public final class Workbench {
         }
     }
 
+    /** Today's text of a scenario from a link that names no format. */
+    public String migrated(Request request) {
+        return StoredScenario.of(request.source()).text();
+    }
+
     private static List<Knob> knobs(Request request) throws InvalidScenarioException {
         return request.variants().size() == 1
                 ? List.of()
@@ -155,7 +160,7 @@ public final class Workbench {
         try {
             List<String> notices = new ArrayList<>(
                     ScenarioLoader.load(request.source(), request.overrides()).notices());
-            if (SweepSection.of(request.source()).isPresent()) {
+            if (ScenarioLoader.sweep(request.source()).isPresent()) {
                 notices.add("This page runs one seed and one setting, and ignores 'sweep'."
                         + " For the whole experiment, save the text and run: anachron sweep "
                         + Shell.quoted(request.name()));

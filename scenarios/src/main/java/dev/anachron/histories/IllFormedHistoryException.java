@@ -1,6 +1,6 @@
 package dev.anachron.histories;
 
-import dev.anachron.load.Problem;
+import dev.anachron.load.yaml.Problem;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -4,8 +4,7 @@ import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.load.StoredScenario;
-import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.result.ResultFiles;
 import dev.anachron.result.StoredFolders;
 import dev.anachron.text.Nearest;
@@ -86,10 +85,10 @@ public final class Library {
                 || nameOrPath.toLowerCase(Locale.ROOT).endsWith(".yml");
         if (path) {
             try {
-                Source source = SourceFiles.read(nameOrPath, "a YAML file");
+                Source source = Source.read(nameOrPath, "a YAML file");
                 return StoredFolders.haveScenario(Path.of(nameOrPath))
                         ? StoredScenario.of(source)
-                        : source;
+                        : StoredScenario.ifHeaded(source);
             } catch (UnreadableFileException e) {
                 throw new UnknownScenarioException(e.getMessage());
             }
@@ -115,7 +114,8 @@ public final class Library {
     private static Source fromStandardInput() throws UnknownScenarioException {
         String name = "standard input";
         try {
-            return new Source(name, SavedText.read(name, System.in, "a scenario"), true);
+            return StoredScenario.ifHeaded(
+                    new Source(name, SavedText.read(name, System.in, "a scenario"), true));
         } catch (IOException e) {
             throw new UnknownScenarioException(name + " cannot be read: " + e.getMessage());
         } catch (UnreadableFileException e) {

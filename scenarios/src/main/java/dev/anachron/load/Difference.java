@@ -32,7 +32,6 @@ public final class Difference {
             "expect",
             "variants",
             "run",
-            ScenarioReader.LENIENT,
             ScenarioReader.BASE_STORY,
             ScenarioReader.ANSWER_SURVIVES,
             ScenarioReader.WRITTEN_FOR,
@@ -60,7 +59,7 @@ public final class Difference {
     private static Tree tree(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
         Tree tree = TreeParser.parse(source, problems);
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         Mapping mapping = OmittedFaults.unnoted(
                 Tree.mappingOf(tree, new SourcePosition(source.name(), 1, 1)));
         for (String word : WORDS) {

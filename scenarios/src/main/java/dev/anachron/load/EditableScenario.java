@@ -69,10 +69,7 @@ public final class EditableScenario {
     public VariantContent content(long seed) throws InvalidScenarioException {
         Problems problems = new Problems();
         VariantContent content = VariantContent.withoutNotices(tree, seed, catalogues, problems);
-        if (text(ScenarioReader.LENIENT).equals("true")) {
-            problems.tolerate();
-        }
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return content;
     }
 

@@ -1,5 +1,8 @@
 package dev.anachron.load;
 
+import dev.anachron.load.yaml.Problem;
+import dev.anachron.load.yaml.Problems;
+
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -37,6 +40,12 @@ public final class InvalidScenarioException extends Exception {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
         this.topics = topics;
+    }
+
+    public static void throwIfAny(Problems problems) throws InvalidScenarioException {
+        if (!problems.isEmpty()) {
+            throw new InvalidScenarioException(Problems.first(List.copyOf(problems.all())));
+        }
     }
 
     /** The keys that lead from the top level of the file to each problem, as far as they are known. */

@@ -5,6 +5,7 @@ import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.SourcePosition;

@@ -29,6 +29,7 @@ import dev.anachron.load.variant.VariantProblems;
 import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -136,8 +137,18 @@ public final class ScenarioLoader {
         ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
         Heading heading =
                 new Heading(head.name(), head.text("question"), head.text("story"), head.tags());
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return heading;
+    }
+
+    /** Reads only the section {@code sweep}, so it needs none of the user's protocols. */
+    public static SweepSection sweep(Source source) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        SweepSection section = SweepSection.read(parsed(source, problems), problems);
+        if (section.isPresent()) {
+            InvalidScenarioException.throwIfAny(problems);
+        }
+        return section;
     }
 
     /**
@@ -161,7 +172,7 @@ public final class ScenarioLoader {
         Problems problems = new Problems();
         Mapping root = parsed(source, problems);
         Mapping whole = new MeasuredFiles(source, problems).inline(root);
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         if (!whole.equals(root)) {
             return TreeWriter.write(named(whole, source));
         }
@@ -269,9 +280,6 @@ public final class ScenarioLoader {
         Mapping tree = ResolvedYaml.variant(root, plan, problems);
         VariantContent.of(
                 tree.without("expect").without("published"), head.seed(), catalogues, problems);
-        if (head.lenient()) {
-            problems.tolerate();
-        }
         return problems;
     }
 
@@ -300,7 +308,7 @@ public final class ScenarioLoader {
 
         Variants variants = variants(root, selected, head, told, known, problems);
         told.checkSlides(variants.all, variants.changed, source.file());
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         // A key may be meant for a variant that does not run this time.
         for (Plan plan : plans) {
             if (problems.hasUnusedKeys() && !selected.contains(plan)) {
@@ -311,7 +319,7 @@ public final class ScenarioLoader {
         }
         if (overrides.sets().isEmpty()) {
             knobs(root, problems);
-            problems.throwIfAny();
+            InvalidScenarioException.throwIfAny(problems);
         }
         Scenario scenario = new Scenario(
                 name,
@@ -336,12 +344,14 @@ public final class ScenarioLoader {
                     "written out in full, with the content of its files, the scenario has "
                             + resolved.length() + " characters; expected at most "
                             + TreeParser.LARGEST);
-            problems.throwIfAny();
+            InvalidScenarioException.throwIfAny(problems);
         }
         if (source.file() && root.find("written-for") == null) {
             LessonValues.notice(root, problems);
         }
-        List<String> notices = new ArrayList<>(problems.notices());
+        List<String> notices = new ArrayList<>(
+                source.rewritten() == null ? List.of() : source.rewritten().notices());
+        notices.addAll(problems.notices());
         List<Ineffective.Undone> undone =
                 new Ineffective(overrides.sets(), this::withOnly).find(root, selected);
         undone.forEach(one -> notices.add(one.notice()));
@@ -409,7 +419,6 @@ public final class ScenarioLoader {
         VariantProblems found = new VariantProblems(problems, selected.size());
         Variants variants = new Variants();
         long seed = head.seed();
-        boolean lenient = head.lenient();
         String baseStory = head.text(ScenarioReader.BASE_STORY);
         for (Plan plan : selected) {
             Problems own = new Problems();
@@ -419,9 +428,6 @@ public final class ScenarioLoader {
             boolean changed = setup != null && known != null && !known.fits(tree);
             if (setup != null && !changed) {
                 told.checkMoments(plan.name(), setup.durationNanos(), own);
-            }
-            if (lenient) {
-                own.tolerate();
             }
             DroppedSettings.notice(root, plan, own);
             KeyAdvice.give(tree, plan.changes(), catalogues, own);
@@ -475,26 +481,23 @@ public final class ScenarioLoader {
             }
         }
         KeyAdvice.give(root, List.of(), catalogues, problems);
-        try {
-            found.throwIfAny();
-        } catch (InvalidScenarioException e) {
-            throw new InvalidScenarioException(
-                    e.problems(), ProblemTopics.of(root, catalogues, e.problems()));
+        List<Problem> all = found.all();
+        if (!all.isEmpty()) {
+            throw new InvalidScenarioException(all, ProblemTopics.of(root, catalogues, all));
         }
         return variants;
     }
 
     private static Mapping parsed(Source source, Problems problems)
             throws InvalidScenarioException {
-        return TreeParser.parseFile(
-                source, "a scenario, with keys such as duration: and cluster:", problems);
+        return source.keys("a scenario, with keys such as duration: and cluster:", problems);
     }
 
     /** The tree with the changes of the command line and the values of its CSV files. */
     private Mapping whole(Problems problems) throws InvalidScenarioException {
         Mapping changed = changed(part == null ? parsed(source, problems) : part, problems);
         Mapping root = new MeasuredFiles(source, problems).inline(changed);
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return root;
     }
 

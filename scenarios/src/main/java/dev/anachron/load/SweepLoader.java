@@ -3,6 +3,7 @@ package dev.anachron.load;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.text.SourcePosition;
 

@@ -12,9 +12,16 @@ import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.Syllabus.Question;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.load.knob.Knob;
+import dev.anachron.load.stored.StoredScenario;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.JsonTree;
+import dev.anachron.result.ResultFiles;
+import dev.anachron.result.ScenarioHeader;
+import dev.anachron.result.StoredResult;
 import dev.anachron.scenario.Setup;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Creates the data with which a page can run its scenario: the request that created the page, and
@@ -76,6 +83,38 @@ public final class Embedded {
             request.set("questions", questions(lesson));
         }
         return request;
+    }
+
+    /** The request of a stored page. If its text needs a migration, the result's scenario takes its place. Empty if that is refused. */
+    public static String ofStored(String request, StoredResult result)
+            throws DamagedResultException {
+        if (request.isEmpty() || ScenarioHeader.namesFormat(result.scenarioText())) {
+            return request;
+        }
+        JsonNode stored = JsonTree.of(request);
+        List<String> variants = texts(stored.path("variants"));
+        try {
+            ScenarioLoader.load(
+                    new Source(ResultFiles.SCENARIO, stored.path("yaml").asString()),
+                    new Overrides(texts(stored.path("sets")), result.seed(), variants));
+            return request;
+        } catch (InvalidScenarioException needsMigration) {
+            return migrated(result, stored.path("name").asString());
+        }
+    }
+
+    private static String migrated(StoredResult result, String name) throws DamagedResultException {
+        Source source = StoredScenario.of(new Source(ResultFiles.SCENARIO, result.scenarioText()));
+        try {
+            ScenarioLoader.load(source, Overrides.NONE);
+            return of(source, Overrides.NONE, name, result.version(), result.seed());
+        } catch (InvalidScenarioException refused) {
+            return "";
+        }
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asString).toList();
     }
 
     /** Without their solutions. */

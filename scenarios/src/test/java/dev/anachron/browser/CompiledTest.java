@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Page;
 import dev.anachron.library.Library;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -66,6 +67,14 @@ class CompiledTest {
 
         assertThat(answers("validate", "0", yaml))
                 .containsExactly(workbench.problems(request(yaml)));
+    }
+
+    @Test
+    void migratesAlike() throws Exception {
+        String yaml = Files.readString(
+                Path.of("src/test/resources/dev/anachron/load/stored/zookeeper-variants.yaml"));
+
+        assertThat(answers("stored", "0", yaml)).containsExactly(workbench.migrated(request(yaml)));
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Route;
 import dev.anachron.Sample;
 import dev.anachron.cli.Ran;
 import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -339,7 +340,7 @@ class CourseTest {
             tree = Changes.apply(
                     tree, Objects.requireNonNull(SetOption.parse(set, problems)), problems);
         }
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return TreeWriter.write(tree);
     }
 

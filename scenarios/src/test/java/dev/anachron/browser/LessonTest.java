@@ -8,9 +8,9 @@ import com.microsoft.playwright.options.ReducedMotion;
 import dev.anachron.Golden;
 import dev.anachron.Sample;
 import dev.anachron.library.Library;
+import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Judgement;
 import dev.anachron.search.sweep.Experiment;
@@ -217,7 +217,7 @@ class LessonTest {
 
     @Test
     void theExampleOfTheManualIsALesson() throws Exception {
-        assertThat(LessonScript.read(SourceFiles.read("../docs/examples/my-steps.yaml", "steps"))
+        assertThat(LessonScript.read(Source.read("../docs/examples/my-steps.yaml", "steps"))
                         .steps())
                 .hasSize(4);
     }

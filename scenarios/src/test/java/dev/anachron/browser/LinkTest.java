@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -82,6 +89,27 @@ class LinkTest {
     void storedLinksOpen(String link, String place, String seed, Screen screen) {
         try (Opened opened = screen.running(screen.pages().dethroned(), link).rested()) {
             assertThat(opened.page().evaluate(SHOWN).toString()).contains(place, seed);
+        }
+    }
+
+    @Test
+    void theScenarioOfALinkWithoutAFormatIsMigrated(Screen screen) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(packed, new Deflater(1, true))) {
+            out.write("""
+                    lenient: true
+                    duration: 1s
+                    cluster: { system: zookeeper, nodes: 3, settings: { pipelining: true } }
+                    """.getBytes(StandardCharsets.UTF_8));
+        }
+        String link = "#&yaml="
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
+        try (Opened opened = screen.running(screen.pages().dethroned(), link).rested()) {
+            assertThat(opened.page().evaluate("Anachron.experiment.yaml").toString())
+                    .contains("protocol: raft")
+                    .doesNotContain("lenient");
+            opened.click("Change it").click("Another seed").rested();
+            opened.until("location.hash.includes('&format=2&yaml=')");
         }
     }
 

@@ -22,13 +22,14 @@ final class Simulator {
                 if (said.wrong) {
                   throw new Error(said.wrong);
                 }
-                return said.page || JSON.parse(said.text);
+                return said.page || (kind === 'stored' ? said.text : JSON.parse(said.text));
               };
               const own = { ready: true, open: 0,
                 run: (yaml, changes) => ask('run', yaml, changes),
                 marked: (yaml, changes) => ask('marked', yaml, changes),
                 page: (yaml, changes) => ask('page', yaml, changes),
                 validate: (yaml, changes) => ask('validate', yaml, changes),
+                migrated: yaml => ask('stored', yaml, {}),
                 attempt: (yaml, changes, exercise, start) =>
                   ask('attempt', yaml, Object.assign({}, changes, { exercise, start })),
                 takeOver: (yaml, changes, question) =>
@@ -56,6 +57,7 @@ final class Simulator {
             switch (kind) {
                 case "run" -> said.put("text", workbench.result(request));
                 case "marked" -> said.put("text", workbench.marked(request));
+                case "stored" -> said.put("text", workbench.migrated(request));
                 case "attempt" ->
                     said.put("text", attempt(workbench, request, MAPPER.readTree(changes)));
                 case "take-over" ->

@@ -90,8 +90,7 @@ class GuessesTest {
     @Test
     void theExamplesOfAllSectionsMakeAValidScenario() throws IOException {
         String[] lines = ScenarioReader.DECLARED.stream()
-                .filter(key ->
-                        !key.example().isEmpty() && !key.name().equals(ScenarioReader.LENIENT))
+                .filter(key -> !key.example().isEmpty())
                 .map(key -> key.name() + ": " + key.example())
                 .toArray(String[]::new);
         assertThat(Ran.of("validate", file(lines)).out()).contains(": ok");

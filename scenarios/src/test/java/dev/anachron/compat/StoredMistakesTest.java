@@ -3,10 +3,10 @@ package dev.anachron.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
+import dev.anachron.result.ScenarioHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,33 +86,60 @@ class StoredMistakesTest {
     }
 
     @Test
-    void theSweepIsResumedAndMerged() throws IOException {
-        Path sweep = Archives.unpacked("mistakes", "sweep", folder);
-        Path scenario = copyOfScenario();
-        Path fresh = folder.resolve("fresh");
-        Ran first = Ran.of(words("sweep", scenario, "--seeds", "1..2", "--resume", "--out", fresh));
-        // The design has the command, and so the path of the scenario.
-        Path design = sweep.resolve("unfinished/design.json");
-        Path summary = fresh.resolve("summary.json");
-        String command = Files.readAllLines(summary).stream()
-                .filter(line -> line.contains("\"command\""))
-                .findFirst()
-                .orElseThrow();
-        Files.write(
-                design,
-                Files.readAllLines(design).stream()
-                        .map(line -> line.contains("\"command\"") ? command : line)
-                        .toList());
+    void aSweepIsMergedIntoTodaysFormat() throws IOException {
+        Path sweep = folder.resolve("sweep");
+        int code = Ran.of(words("sweep", result, "--seeds", "1..2", "--out", sweep))
+                .code();
+        Files.writeString(
+                sweep.resolve("scenario.yaml"),
+                Files.readString(result.resolve("scenario.yaml")) + "lenient: true\n");
+        ran(code, "merge", sweep, "--out", folder.resolve("merged"));
+        assertThat(folder.resolve("merged/scenario.yaml"))
+                .content()
+                .contains("in format 2.", "9900%")
+                .doesNotContain("lenient");
+    }
 
-        Ran ran =
-                ran(first.code(), "sweep", scenario, "--seeds", "1..2", "--resume", "--out", sweep);
-        assertThat(ran.err()).contains("Anachron 0.1.0 began this sweep");
-        assertThat(sweep.resolve("sweep.jsonl"))
-                .hasSameTextualContentAs(fresh.resolve("sweep.jsonl"));
+    @Test
+    void aFileWithTheHeaderIsMigratedWhereverItLies() throws IOException {
+        Path copy = copyOfScenario();
+        String text = Files.readString(copy);
+        ran(
+                0,
+                "validate",
+                Files.writeString(
+                        copy,
+                        "# Written by Anachron 0.1.0. Another version may give other events.\n"
+                                + text));
+        ran(2, "validate", Files.writeString(copy, ScenarioHeader.added("0.1.0", text)));
+    }
 
-        Files.copy(scenario, sweep.resolve("scenario.yaml"), StandardCopyOption.REPLACE_EXISTING);
-        ran(first.code(), "merge", sweep, "--out", folder.resolve("merged"));
-        ran(0, "validate", sweep.resolve("scenario.yaml"));
+    @Test
+    void aMistakeWithoutAnEquivalentIsNamedByCommandsThatRun() throws IOException {
+        Path kept = folder.resolve("kept");
+        Path scenario = Files.writeString(folder.resolve("minus.yaml"), """
+                duration: 1s
+                cluster: { protocol: transactions, nodes: 1 }
+                clients: [{ name: a }]
+                script: [{ at: 1ms, client: a, transaction: [read x, write x=5] }]
+                """);
+        Path minus = folder.resolve("minus");
+        ran(0, "run", scenario, "--charts", "none", "--out", minus);
+        String stored = "lenient: true\n" + Files.readString(scenario).replace("x=5", "x-=5");
+        Files.writeString(minus.resolve("scenario.yaml"), stored);
+        ran(0, "export-test", minus, "--out", kept);
+
+        ran(0, "report", minus, "--out", folder.resolve("page.html"));
+        ran(0, "check", minus);
+        ran(0, "compare", minus, minus);
+        for (Ran refused : List.of(
+                ran(2, "replay", minus),
+                ran(2, "export", minus, "--format", "csv"),
+                ran(2, "test", kept))) {
+            assertThat(refused.out() + refused.err())
+                    .contains("scenario.yaml:5:54: ")
+                    .doesNotContain("lenient");
+        }
     }
 
     private Path copyOfScenario() throws IOException {

@@ -2,7 +2,7 @@ package dev.anachron.histories;
 
 import dev.anachron.ProblemTable;
 import dev.anachron.histories.file.HistoryFile;
-import dev.anachron.load.Problem;
+import dev.anachron.load.yaml.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

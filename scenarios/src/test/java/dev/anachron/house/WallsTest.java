@@ -17,8 +17,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.MemberList;
@@ -28,9 +26,6 @@ import dev.anachron.base.Value;
 import dev.anachron.engine.Observer;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SimulationException;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
-import dev.anachron.load.Source;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
@@ -178,10 +173,10 @@ class WallsTest {
 
     @Test
     void noPackagesOfScenariosFormACycle() {
-        slices().assignedFrom(new PackagesOfScenarios())
+        slices().matching("dev.anachron.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(HOUSE);
+                .check(HOUSE.that(resideInAnyPackage(SCENARIOS)));
     }
 
     /** The public API keeps three types in {@code engine} that count as below its parts. */
@@ -207,32 +202,6 @@ class WallsTest {
     @Test
     void noPackagesOfStoriesFormACycle() {
         slices().matching("dev.anachron.explain.(*)").should().beFreeOfCycles().check(HOUSE);
-    }
-
-    /** The public API keeps the loader's input and errors in its package, so they count as a package of their own. */
-    private static final class PackagesOfScenarios implements SliceAssignment {
-        /** ArchUnit asks again for every dependency. */
-        private final Map<JavaClass, SliceIdentifier> known = new HashMap<>();
-
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return known.computeIfAbsent(type, PackagesOfScenarios::identify);
-        }
-
-        private static SliceIdentifier identify(JavaClass type) {
-            if (belongToAnyOf(Source.class, Problem.class, InvalidScenarioException.class)
-                    .test(type)) {
-                return SliceIdentifier.of("the input and errors of load");
-            }
-            return resideInAnyPackage(SCENARIOS).test(type)
-                    ? SliceIdentifier.of(type.getPackageName())
-                    : SliceIdentifier.ignore();
-        }
-
-        @Override
-        public String getDescription() {
-            return "the packages of scenarios";
-        }
     }
 
     @Test

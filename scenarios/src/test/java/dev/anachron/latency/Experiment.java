@@ -6,7 +6,6 @@ import dev.anachron.engine.SecondLook;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.report.Limits;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceStore;
@@ -20,7 +19,7 @@ record Experiment(Setup setup) {
 
     static Experiment of(String name, String variant, String... sets) throws Exception {
         return new Experiment(ScenarioLoader.load(
-                        SourceFiles.read(FOLDER + name + ".yaml", "a scenario"),
+                        Source.read(FOLDER + name + ".yaml", "a scenario"),
                         new Overrides(List.of(sets), null, List.of(variant)))
                 .scenario()
                 .variants()

@@ -10,7 +10,7 @@ import dev.anachron.cli.Ran;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
-import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.load.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,8 +113,8 @@ class LatencyCasesTest {
         cluster: { protocol: gossip, nodes: 1 }
         network: { latency: { empirical: { file: rtt.txt, unit: us, column: 3 } } }
         """);
-        Loaded loaded = ScenarioLoader.load(
-                SourceFiles.read(file.toString(), "a scenario"), Overrides.NONE);
+        Loaded loaded =
+                ScenarioLoader.load(Source.read(file.toString(), "a scenario"), Overrides.NONE);
         List<Double> values = ((Distribution.Empirical) loaded.scenario()
                         .variants()
                         .get(0)

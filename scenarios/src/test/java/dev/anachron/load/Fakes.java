@@ -7,6 +7,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict;
 import dev.anachron.fault.Faults;
 import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.protocol.lock.LockProtocol;
 import dev.anachron.protocol.primarybackup.PrimaryBackupProtocol;
 import dev.anachron.spi.ConsistencyLevel;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.ProblemTable;
 import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.text.Nearest;
 import java.io.IOException;
 import java.nio.file.Path;

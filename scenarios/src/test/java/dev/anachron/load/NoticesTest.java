@@ -68,17 +68,8 @@ class NoticesTest {
                 "expect: { availability: '< 99' }",
                 "faults: [{ at: 0s, timeout: { on: n1, timer: Foo } }]"
             })
-    void whatWasMisreadRunsOnlyIfTheScenarioIsLenient(String line) throws Exception {
+    void whatWouldBeMisreadIsRefused(String line) {
         assertThatThrownBy(() -> load(RAFT + line)).isInstanceOf(InvalidScenarioException.class);
-        Loaded loaded = load(RAFT + line, "lenient=true");
-        assertThat(loaded.notices()).hasSize(1);
-        assertThat(loaded.variantYaml("base")).contains("lenient: true");
-    }
-
-    @Test
-    void aLenientScenarioIsRefusedForOtherMistakes() {
-        assertThatThrownBy(() -> load(RAFT + "lenient: true\nnetwork: { loss: 2 }"))
-                .hasMessageContaining("'2' is outside its bounds");
     }
 
     @ParameterizedTest

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
-import dev.anachron.load.yaml.SourceFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +68,7 @@ class SavedTextTest {
 
     private void assertRefusedCsv(String values, String message) throws Exception {
         write("rtt.csv", values);
-        Source task = SourceFiles.read(write("task.yaml", TASK).toString(), "a scenario");
+        Source task = Source.read(write("task.yaml", TASK).toString(), "a scenario");
         assertThatThrownBy(() -> ScenarioLoader.load(task, Overrides.NONE))
                 .hasMessageContaining(message);
     }

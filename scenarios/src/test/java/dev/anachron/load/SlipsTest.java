@@ -3,6 +3,7 @@ package dev.anachron.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.ProblemTable;
+import dev.anachron.load.yaml.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,11 +22,10 @@ class SlipsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"read a, write a-=5", "only if sum >= 1", "append a=1"})
-    void whatWasMisreadRunsInAStoredScenario(String statements) {
+    void whatWouldBeMisreadIsRefused(String statements) {
         String script = "script:\n  - { at: 1ms, client: c1, transaction: [add a=1] }\n"
                 + "  - { at: 2ms, client: c1, transaction: [" + statements + "] }\n";
         assertThat(problems(script)).hasSize(1);
-        assertThat(problems(script + "lenient: true")).isEmpty();
     }
 
     private static List<String> problems(String end) {

@@ -2,6 +2,7 @@ package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.yaml.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,6 @@ package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
@@ -133,8 +132,6 @@ class SystemsTest {
                         "options",
                         "levels",
                         "default",
-                        "earlier-settings",
-                        "earlier",
                         "isolation",
                         "isolation-settings",
                         "transactions",
@@ -144,22 +141,6 @@ class SystemsTest {
                         "isolation-driver",
                         "departures",
                         "left-out");
-    }
-
-    /** ZooKeeper was modelled by Raft first, with Raft's settings. */
-    @Test
-    void settingsOfAnEarlierModelStillWork() throws Exception {
-        Setup setup = setup("""
-            name: earlier
-            duration: 5s
-            cluster:
-              system: zookeeper
-              nodes: 3
-              settings: { election-timeout: 1s..2s, check-quorum: true }
-            clients: [{ name: c1, workload: register, rate: 10/s }]
-            """);
-        assertThat(setup.cluster().protocol().name()).isEqualTo("zab");
-        assertThat(setup.cluster().settings().duration("sync-limit")).isEqualTo(SimTime.SECOND);
     }
 
     @Test

@@ -123,10 +123,8 @@ class UnusedSettingsTest {
             cluster: { protocol: raft, nodes: 1 };questions: [{ at: 99s, ask: Is it?, answer: Yes, reason: It is. }]  | 4:19: this is after the end of the run
             cluster: { protocol: raft, nodes: 1 };variants: { short: { duration: 1s } };questions: [{ at: 2s, variant: short, ask: Is it?, answer: Yes, reason: It is. }] | its duration of 1s
             """)
-    void whatWasIgnoredIsRefusedUnlessTheScenarioIsLenient(String lines, String problem)
-            throws Exception {
+    void whatWouldBeIgnoredIsRefused(String lines, String problem) {
         assertThatThrownBy(() -> load(lines)).hasMessageContaining(problem);
-        assertThat(load(lines + ";lenient: true").notices()).isNotEmpty();
     }
 
     @Test

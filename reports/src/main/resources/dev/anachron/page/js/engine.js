@@ -631,6 +631,14 @@ window.anachron = {
   },
 
   /**
+   * @param {string} yaml a scenario that was stored in format 1
+   * @returns {!Promise<string>} today's text of it
+   */
+  migrated (yaml) {
+    return behind.call(question('stored', yaml, {})).then(parts => parts[0]);
+  },
+
+  /**
    * Checks a scenario; a newer call ends this one with an `AbortError`.
    *
    * @param {string} yaml the scenario

@@ -2,6 +2,8 @@
 import { decodeBase64 } from './film.js';
 
 const LONGEST = 100000;
+/** The format of the scenario in a link, as in dev.anachron.result.ScenarioHeader. */
+export const FORMAT = 2;
 /** The variant, its moment and its step, as in {@code variant-1@2.196114s/9}. Changes follow, each after an &. */
 const PLACE = /^(?:(variant-\d+)|([^@&]+)@(\d+(?:\.\d+)?)s(?:\/(\d+))?)?$/;
 
@@ -38,6 +40,17 @@ export function unpacked(text) {
   return read('');
 }
 
+/**
+ * Today's text of the scenario in a link. A link that names no format has format 1.
+ *
+ * @param {string} yaml
+ * @param {boolean} namesFormat
+ * @return {!Promise<string>}
+ */
+export function todaysText(yaml, namesFormat) {
+  return namesFormat ? Promise.resolve(yaml) : window.anachron.migrated(yaml);
+}
+
 /** The seed that a scenario's text names; 1 without one. */
 export function seedIn(yaml) {
   return (/^seed: *(\d{1,18})\s*(?:#.*)?$/m.exec(yaml) || ['', '1'])[1];
@@ -57,7 +70,7 @@ export function experimentFragment(experiment) {
     parts.push('set=' + encodeURIComponent(path + '=' + value));
   });
   const yaml = experiment.isEdited() ? packed(experiment.yaml) : Promise.resolve('');
-  return yaml.then(text => (text === '' ? parts : ['yaml=' + text].concat(parts))
+  return yaml.then(text => (text === '' ? parts : ['format=' + FORMAT, 'yaml=' + text].concat(parts))
       .map(part => '&' + part).join(''));
 }
 
@@ -100,7 +113,9 @@ export function readPlace(fragment) {
 export function readLink(fragment) {
   const found = { yaml: null, seed: null, complete: false, sets: [], refused: [] };
   let yaml = Promise.resolve(null);
-  split(fragment).parts.forEach(part => {
+  const { parts } = split(fragment);
+  const namesFormat = parts.some(part => part.startsWith('format='));
+  parts.forEach(part => {
     const sign = part.indexOf('=');
     const key = part.slice(0, sign);
     const value = part.slice(sign + 1);
@@ -113,12 +128,12 @@ export function readLink(fragment) {
     } else if (key === 'set') {
       found.sets.push(decoded(value));
     } else if (key === 'yaml') {
-      yaml = Promise.resolve(value).then(unpacked).catch(failure => {
+      yaml = Promise.resolve(value).then(unpacked).then(text => todaysText(text, namesFormat)).catch(failure => {
         found.refused.push('the scenario in it cannot be read'
           + (failure instanceof RangeError ? ': ' + failure.message : ''));
         return null;
       });
-    } else if (key !== 'part') {
+    } else if (key !== 'part' && part !== 'format=' + FORMAT) {
       found.refused.push(quoted(decoded(part)) + ' is unknown');
     }
   });

@@ -1,6 +1,6 @@
 // A run that a reader has taken over. Each change is simulated again from the start by the one simulator.
 import { Film } from './film.js';
-import { packed, unpacked } from './link.js';
+import { FORMAT, packed, todaysText, unpacked } from './link.js';
 import { keepSolution } from './progress.js';
 import { Stage } from './stage.js';
 
@@ -269,7 +269,7 @@ export class TakeOver {
   fragment() {
     const { settings, actions } = this.plan();
     const atNanos = this.isReached() && settings.length > 0 ? this.reached.atNanos : Math.floor(this.stage.at);
-    return packed(JSON.stringify({ start: this.start, settings, actions, atNanos })).then(text => '#take=' + text);
+    return packed(JSON.stringify({ format: FORMAT, start: this.start, settings, actions, atNanos })).then(text => '#take=' + text);
   }
 
   /**
@@ -304,7 +304,8 @@ export class TakeOver {
     return Promise.resolve(fragment.slice('#take='.length)).then(unpacked).then(text => {
       const link = /** @type {?} */ (JSON.parse(text));
       const actions = link.actions.map(one => ({ summary: String(one.summary), change: String(one.change), atNanos: Number(one.atNanos) || 0 }));
-      return { start: String(link.start), plan: { settings: link.settings.map(String), actions }, atNanos: Number(link.atNanos) || 0 };
+      return todaysText(String(link.start), 'format' in link)
+        .then(start => ({ start, plan: { settings: link.settings.map(String), actions }, atNanos: Number(link.atNanos) || 0 }));
     }).catch(() => {
       throw new Error('This link cannot be read. Perhaps its end was cut off.');
     });

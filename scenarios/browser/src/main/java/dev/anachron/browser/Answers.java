@@ -23,7 +23,7 @@ public final class Answers {
     public static void main(String[] args) {}
 
     /**
-     * Answers one question: {@code run}, {@code marked}, {@code page}, {@code validate}, {@code take-over} or {@code attempt}, then the version, the scenario's name for
+     * Answers one question: {@code run}, {@code marked}, {@code page}, {@code validate}, {@code stored}, {@code take-over} or {@code attempt}, then the version, the scenario's name for
      * commands, the seed or nothing, the number of variants, the variants, the YAML and the changes. The answer is
      * {@code wrong} and a message, or {@code ok} and the number of texts; {@code next} gives each of them, since a page
      * has millions of characters, which one text would copy again and again. An attempt has, in the place of the
@@ -60,7 +60,8 @@ public final class Answers {
                     TEXTS.add(workbench.attempt(
                             request, parts.get(VARIANTS), parts.get(VARIANTS + 1)));
                 case "take-over" -> TEXTS.add(workbench.takeOver(request, parts.subList(VARIANTS, yaml)));
-case "validate" -> TEXTS.add(workbench.problems(request));
+case "stored" -> TEXTS.add(workbench.migrated(request));
+                case "validate" -> TEXTS.add(workbench.problems(request));
                 default -> throw new IllegalArgumentException(question);
             }
             return "ok\0" + TEXTS.size();

@@ -12,6 +12,7 @@ import dev.anachron.result.ReportJson;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.WholeFile;
+import dev.anachron.run.Embedded;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,13 +88,14 @@ public final class ReportCommand extends Subcommand {
     private ReportJson.Stored written(StoredResult stored) throws Exception {
         WholeFile file = out == null ? null : force.file(out, ReportPage.BEGINNING);
         ReportJson.Stored page = ReportJson.stored(stored);
+        String request = Embedded.ofStored(page.request(), stored);
         if (file == null) {
             ResultFolder.renew(
                     stored,
                     RenderedFiles.addedTo(
-                            stored.folder(), page.page(), page.request(), charts.rendering()));
+                            stored.folder(), page.page(), request, charts.rendering()));
         } else {
-            file.write(Content.of(RenderedFiles.html(page.page(), page.request(), charts.lesson)));
+            file.write(Content.of(RenderedFiles.html(page.page(), request, charts.lesson)));
         }
         return page;
     }

@@ -5,7 +5,7 @@ import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.JUnitXml;
 import dev.anachron.result.KeptTest;

@@ -11,8 +11,8 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
@@ -246,7 +246,7 @@ public final class RunCommand extends Subcommand {
         present(folder.resolve("report.html"));
         summary.ifPresent(ShortTranscript::printAnswer);
         if (!json
-                && SweepSection.of(new Source("the scenario", loaded.resolvedYaml()))
+                && ScenarioLoader.sweep(new Source("the scenario", loaded.resolvedYaml()))
                         .isPresent()) {
             terminal()
                     .out()

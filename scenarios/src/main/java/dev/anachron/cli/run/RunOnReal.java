@@ -124,7 +124,7 @@ final class RunOnReal {
                     needs + "; for an example, see 'anachron show etcd-reads'");
         }
         runnable.forEach(variant -> variant.check(scenario.seed(), problems));
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         for (RealVariant variant : runnable) {
             servers.version(variant.profile().name());
         }

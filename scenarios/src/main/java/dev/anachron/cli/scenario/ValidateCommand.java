@@ -9,7 +9,6 @@ import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.search.sweep.Experiment;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ public final class ValidateCommand extends Subcommand {
         try {
             Source source = new Library().find(file);
             List<String> notices = ScenarioLoader.load(source, Overrides.NONE).notices();
-            if (SweepSection.of(source).isPresent()) {
+            if (ScenarioLoader.sweep(source).isPresent()) {
                 notices = Experiment.of(source).noticesWithRun();
             }
             notices.forEach(spec.commandLine().getErr()::println);

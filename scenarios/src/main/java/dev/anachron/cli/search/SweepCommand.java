@@ -7,7 +7,6 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.Source;
-import dev.anachron.load.StoredScenario;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.result.SweepFolder;
@@ -87,8 +86,7 @@ public final class SweepCommand extends Subcommand {
             throw usage("--until needs to know all runs, and --shard has a part of them");
         }
 
-        Source written = new Library().find(scenario);
-        Source source = resume ? StoredScenario.of(written) : written;
+        Source source = new Library().find(scenario);
         Experiment experiment =
                 new Experiment(source, new Overrides(sets, null, variants), arguments.limits());
         Trials trials = experiment.trials();

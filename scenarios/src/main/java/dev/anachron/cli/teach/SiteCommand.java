@@ -16,8 +16,6 @@ import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
-import dev.anachron.load.experiment.SweepSection;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
 import dev.anachron.program.process.DaemonThreads;
@@ -255,7 +253,7 @@ public final class SiteCommand extends Subcommand {
         if (syllabus == null) {
             return Courses.shipped(names);
         }
-        return SyllabusReader.read(SourceFiles.read(syllabus.toString(), "a syllabus"), names);
+        return SyllabusReader.read(Source.read(syllabus.toString(), "a syllabus"), names);
     }
 
     /** A lecturer's tasks for the editor, which are tried first; none without an engine for browsers. */
@@ -335,7 +333,7 @@ public final class SiteCommand extends Subcommand {
             }
             taken.add(title);
             sources.put(title, source);
-            if (SweepSection.of(source).isPresent()) {
+            if (ScenarioLoader.sweep(source).isPresent()) {
                 experiments.put(name, Experiment.of(source));
             }
             String command = "anachron run " + Shell.quoted(name) + " --seed "

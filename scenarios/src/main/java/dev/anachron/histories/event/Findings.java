@@ -2,7 +2,7 @@ package dev.anachron.histories.event;
 
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.edn.Edn;
-import dev.anachron.load.Problem;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.text.MalformedException;
 
 import java.util.ArrayList;

@@ -8,7 +8,6 @@ import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.SourcePosition;
@@ -47,10 +46,10 @@ public final class ChallengeReader {
     /** Reads what {@link #text} wrote. */
     public static Challenge read(String text) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Tree tree = TreeParser.parseFile(new Source("exercise.yaml", text), WHAT, problems);
+        Tree tree = new Source("exercise.yaml", text).keys(WHAT, problems);
         Challenge challenge = read(Objects.requireNonNull(Fields.of(
                 tree, WHAT, Stream.concat(KEYS.stream(), Stream.of("beaten")).toList(), problems)));
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return challenge;
     }
 

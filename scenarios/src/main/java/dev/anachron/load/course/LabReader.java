@@ -3,14 +3,13 @@ package dev.anachron.load.course;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
 import dev.anachron.load.nemesis.RandomFaultKind;
+import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.text.UnreadableFileException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -43,11 +42,11 @@ public final class LabReader {
      * @throws InvalidScenarioException if it is wrong, or one of its scenarios cannot be read
      */
     public static Lab read(Path file) throws InvalidScenarioException, UnreadableFileException {
-        return new LabReader(SourceFiles.read(file.toString(), "a lab")).read();
+        return new LabReader(Source.read(file.toString(), "a lab")).read();
     }
 
     private Lab read() throws InvalidScenarioException {
-        Tree tree = TreeParser.parseFile(source, "a lab, which starts with lab:", problems);
+        Tree tree = source.keys("a lab, which starts with lab:", problems);
         Fields lab = Objects.requireNonNull(Fields.of(tree, "a lab", KEYS, problems));
         String name = lab.require("lab", "a store with one backup", text -> text, "");
         String secret = lab.read("secret", text -> text, Lab.NO_SECRET);
@@ -62,7 +61,7 @@ public final class LabReader {
                 tasks.add(task);
             }
         });
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return new Lab(name, secret, tasks);
     }
 
@@ -79,7 +78,7 @@ public final class LabReader {
                     title,
                     points,
                     (int) seeds,
-                    SourceFiles.beside(source, direct(scenario), "a scenario"),
+                    StoredScenario.ifHeaded(source.beside(direct(scenario), "a scenario")),
                     fields.find("hunt") == null ? null : hunt(fields.section("hunt", HUNT_KEYS)));
         } catch (UnreadableFileException e) {
             problems.add(fields.placeOf("scenario"), String.valueOf(e.getMessage()));

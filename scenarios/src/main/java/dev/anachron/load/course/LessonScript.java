@@ -6,14 +6,13 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.section.MessageTypes;
+import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.text.Resources;
 import dev.anachron.text.UnreadableFileException;
@@ -81,22 +80,19 @@ public record LessonScript(
         String resource = SHIPPED + name + ".yaml";
         return name.matches("[a-z-]+") && LessonScript.class.getResource(resource) != null
                 ? new Source(name + ".yaml", Resources.text(LessonScript.class, resource))
-                : SourceFiles.beside(syllabus, name, WHAT);
+                : syllabus.beside(name, WHAT);
     }
 
     public static LessonScript read(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
         Fields fields = Fields.of(
-                TreeParser.parseFile(source, WHAT, problems),
-                WHAT,
-                List.of("title", "scenario", "steps"),
-                problems);
-        problems.throwIfAny();
+                source.keys(WHAT, problems), WHAT, List.of("title", "scenario", "steps"), problems);
+        InvalidScenarioException.throwIfAny(problems);
         String title =
                 Objects.requireNonNull(fields).require("title", "One server", String::strip, "");
         fields.need("scenario", "failover.yaml");
         fields.need("steps", "[{ to: 1s, say: The client writes. }]");
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         Scenario scenario = scenario(source, fields);
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(
@@ -110,7 +106,7 @@ public record LessonScript(
         if (steps.size() == 1) {
             problems.add(fields.placeOf("steps"), "no steps; expected at least one");
         }
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return new LessonScript(
                 title, scenario, List.copyOf(steps.subList(1, steps.size())), problems.notices());
     }
@@ -120,11 +116,12 @@ public record LessonScript(
         Tree written = fields.find("scenario");
         if (written instanceof Tree.Scalar name) {
             try {
-                Source file = SourceFiles.beside(source, Tree.textOf(name), "a scenario");
+                Source file =
+                        StoredScenario.ifHeaded(source.beside(Tree.textOf(name), "a scenario"));
                 return ScenarioLoader.load(file, Overrides.NONE).scenario();
             } catch (UnreadableFileException e) {
                 fields.problems().add(name.place(), String.valueOf(e.getMessage()));
-                fields.problems().throwIfAny();
+                InvalidScenarioException.throwIfAny(fields.problems());
             }
         }
         return ScenarioLoader.loadPart(source, Tree.mappingOf(written, fields.placeOf("scenario")))

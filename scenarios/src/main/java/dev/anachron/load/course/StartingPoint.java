@@ -8,7 +8,6 @@ import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 
@@ -34,8 +33,8 @@ public final class StartingPoint {
         List<String> chosen = variant.isEmpty() ? List.of() : List.of(variant);
         Loaded loaded = ScenarioLoader.load(source, new Overrides(List.of(), null, chosen));
         String name = loaded.scenario().variants().get(0).name();
-        Tree.Mapping plain = TreeParser.parseFile(
-                new Source(source.name(), loaded.variantYaml(name)), "a scenario", new Problems());
+        Tree.Mapping plain = new Source(source.name(), loaded.variantYaml(name))
+                .keys("a scenario", new Problems());
         for (String key : TOLD) {
             plain = plain.without(key);
         }
@@ -51,8 +50,7 @@ public final class StartingPoint {
     public static String forActions(Source source, Overrides overrides)
             throws InvalidScenarioException {
         String drawn = ScenarioLoader.load(source, overrides).drawnYaml();
-        Tree.Mapping plain = TreeParser.parseFile(
-                new Source(source.name(), drawn), "a scenario", new Problems());
+        Tree.Mapping plain = new Source(source.name(), drawn).keys("a scenario", new Problems());
         for (String key : Stream.concat(
                         TOLD.stream(), Stream.of("question", "story", "about", "written-for"))
                 .toList()) {

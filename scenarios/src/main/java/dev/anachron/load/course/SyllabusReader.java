@@ -37,8 +37,7 @@ public final class SyllabusReader {
     private static final List<String> EXERCISE_KEYS =
             List.of("task", "hint", "change", "goal", "solution");
 
-    /** Released syllabi have a {@code variant}, which has no effect. */
-    private static final List<String> CHOICE_KEYS = List.of("data", "need", "level", "variant");
+    private static final List<String> CHOICE_KEYS = List.of("data", "need", "level");
 
     private final Problems problems = new Problems();
 
@@ -67,7 +66,7 @@ public final class SyllabusReader {
                 ? null
                 : Fields.of(tree, "an exercise", EXERCISE_KEYS, reader.problems);
         Exercise exercise = fields == null ? null : reader.exercise(fields);
-        reader.problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(reader.problems);
         return Objects.requireNonNull(exercise);
     }
 
@@ -81,9 +80,9 @@ public final class SyllabusReader {
 
     private Syllabus syllabus(Source source, List<String> scenarios)
             throws InvalidScenarioException {
-        Tree tree = TreeParser.parseFile(source, "a syllabus, which starts with course:", problems);
+        Tree tree = source.keys("a syllabus, which starts with course:", problems);
         Fields top = Fields.of(tree, "a syllabus", KEYS, problems);
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         Fields fields = Objects.requireNonNull(top);
         String title = fields.require("course", "Consistency in {lessons}", text -> text, "");
         List<Lesson> lessons = new ArrayList<>();
@@ -106,7 +105,7 @@ public final class SyllabusReader {
         });
         Syllabus syllabus =
                 new Syllabus(title, lessons, challenges, levels(fields, scenarios), choices);
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         return syllabus;
     }
 

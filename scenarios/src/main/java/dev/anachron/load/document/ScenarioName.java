@@ -1,10 +1,10 @@
 package dev.anachron.load.document;
 
-import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.load.yaml.YamlText;
 
 import java.util.List;
 
@@ -58,7 +58,7 @@ public final class ScenarioName {
     }
 
     /** The name in a scenario's text or of its file, if it is the one behind this safe name. */
-    public static String asWritten(Source source, String safeName) {
+    public static String asWritten(YamlText source, String safeName) {
         Tree root = TreeParser.parse(source, new Problems());
         String written = root instanceof Tree.Mapping mapping
                 ? Tree.textOf(mapping.value("name")).strip()

@@ -10,7 +10,6 @@ import dev.anachron.load.section.Limit;
 import dev.anachron.load.section.MeasureReader;
 import dev.anachron.load.section.NetworkReader;
 import dev.anachron.load.section.ScriptReader;
-import dev.anachron.load.section.SettingsReader;
 import dev.anachron.load.section.SlidesReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
@@ -37,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the head of a scenario: its name, its question and its variants. */
 public final class ScenarioReader {
-    public static final String LENIENT = "lenient";
-
     /** The key for the story of the scenario as written, beside those of its variants. */
     public static final String BASE_STORY = "base-story";
 
@@ -79,12 +76,7 @@ public final class ScenarioReader {
                     "tags",
                     Syntax.oneOrMore(Syntax.single()),
                     "Words by which 'anachron list' finds the scenario."),
-            new Key("seed", "A whole number from which all randomness comes. Default: 1."),
-            new Key(
-                    LENIENT,
-                    Syntax.flag(),
-                    "Whether to run in spite of mistakes that earlier releases ran. Default:"
-                            + " false."));
+            new Key("seed", "A whole number from which all randomness comes. Default: 1."));
 
     /** The keys that variants cannot change. */
     private static final List<String> FIXED = List.of(
@@ -95,8 +87,7 @@ public final class ScenarioReader {
             ToldReader.QUESTIONS,
             ToldReader.SLIDES,
             "tags",
-            "seed",
-            LENIENT);
+            "seed");
 
     /** The names of files in a result beside the folders of its variants. */
     private static final List<String> FILES =
@@ -255,11 +246,6 @@ public final class ScenarioReader {
 
     public long sometimesSeed() {
         return top.read(SOMETIMES_SEED, Quantities::whole, seed());
-    }
-
-    /** Whether the scenario runs in spite of the mistakes that earlier releases ran. */
-    public boolean lenient() {
-        return top.read(LENIENT, SettingsReader::flag, false);
     }
 
     /** The scenario as written, followed by its variants. */

@@ -119,10 +119,6 @@ public final class ScenarioSchema {
                     "An isolation level of " + profile.name() + ", for transactions."));
             keys.addAll(settingsOf("transactions"));
         }
-        SystemProfile earlier = profile.earlier();
-        if (earlier != null) {
-            keys.addAll(settingsOf(earlier.protocol()));
-        }
         Map<String, Key> byName = new LinkedHashMap<>();
         keys.forEach(key -> byName.merge(key.name(), key, ScenarioSchema::both));
         return List.copyOf(byName.values());

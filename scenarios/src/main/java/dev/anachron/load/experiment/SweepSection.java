@@ -5,8 +5,6 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
@@ -18,7 +16,6 @@ import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.report.Limits;
 import dev.anachron.text.Nearest;
@@ -73,19 +70,6 @@ public record SweepSection(
 
     /** A setting with its values, each as YAML. */
     public record Varied(SourcePosition place, String path, List<Fields.Word> values) {}
-
-    /** Reads only this section, so it needs none of the user's protocols. */
-    public static SweepSection of(Source source) throws InvalidScenarioException {
-        Problems problems = new Problems();
-        SweepSection section = read(
-                TreeParser.parseFile(
-                        source, "a scenario, with keys such as duration: and cluster:", problems),
-                problems);
-        if (section.isPresent()) {
-            problems.throwIfAny();
-        }
-        return section;
-    }
 
     public static SweepSection read(Mapping root, Problems problems) {
         Tree tree = root.value(KEY);

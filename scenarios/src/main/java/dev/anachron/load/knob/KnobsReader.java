@@ -1,11 +1,11 @@
 package dev.anachron.load.knob;
 
-import dev.anachron.load.Problem;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;

@@ -1,17 +1,16 @@
 package dev.anachron.load.measured;
 
-import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.load.yaml.YamlText;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.SourcePosition;
 import dev.anachron.text.UnreadableFileException;
@@ -44,10 +43,10 @@ public final class MeasuredFiles {
                     "column",
                     "The heading of the column with the durations, or its number from 1."));
 
-    private final Source source;
+    private final YamlText source;
     private final Problems problems;
 
-    public MeasuredFiles(Source source, Problems problems) {
+    public MeasuredFiles(YamlText source, Problems problems) {
         this.source = source;
         this.problems = problems;
     }
@@ -100,7 +99,7 @@ public final class MeasuredFiles {
 
     private Tree values(Scalar name, MeasuredColumn.Choice choice) {
         try {
-            String path = SourceFiles.pathBeside(source, String.valueOf(name.text()), "a CSV file");
+            String path = source.pathBeside(String.valueOf(name.text()), "a CSV file");
             return values(name, path, choice);
         } catch (UnreadableFileException e) {
             problems.add(

@@ -165,7 +165,7 @@ public final class ExpectReader {
             if (bound < 0 || text.strip().endsWith("%")) {
                 problems.notice(place, outside);
             } else { // 99 is read as 9,900%
-                problems.addUnlessLenient(place, outside);
+                problems.add(place, outside);
             }
         }
         return bound;

@@ -126,7 +126,7 @@ public final class MessageTypes {
     /** Reports a type that no timer of the protocol has. */
     void checkTimer(SourcePosition place, String type) {
         if (!timers.isEmpty() && !timers.contains(type)) {
-            problems.addUnlessLenient(
+            problems.add(
                     place,
                     "unknown timer " + Text.quoted(type) + Nearest.expectation(type, timers));
         }

@@ -65,7 +65,6 @@ final class StatementReader {
         }
         List<Statement> statements = new ArrayList<>();
         Set<String> read = new HashSet<>();
-        Map<String, Statement> writes = new HashMap<>();
         boolean numbers = false;
         boolean complete = true;
         for (Tree item : items.items()) {
@@ -75,7 +74,7 @@ final class StatementReader {
                 continue;
             }
             if (complete && statement instanceof Statement.OnlyIf && !numbers) {
-                problems.addUnlessLenient(
+                problems.add(
                         item.place(),
                         "'" + statement.text() + "' is about the sum of what was read before;"
                                 + " expected a read of a number first");
@@ -90,7 +89,7 @@ final class StatementReader {
             }
             if (statement.writes()) {
                 refuseMinusEquals((Tree.Scalar) item, statement);
-                refuseMixing(item, statement, writes);
+                refuseMixing(item, statement);
             } else {
                 statement.about().ifPresent(everRead::add);
             }
@@ -107,34 +106,21 @@ final class StatementReader {
         if (write.target().endsWith("-") && !everRead.contains(write.target())) {
             String operator = operator(String.valueOf(item.text()));
             if (!operator.isEmpty()) {
-                problems.addUnlessLenient(item.place(), operator);
+                problems.add(item.place(), operator);
             }
         }
     }
 
-    /**
-     * Reports an object that is used both as a list and as a number.
-     *
-     * @param writes as {@link #firstWrites}, for this transaction
-     */
-    private void refuseMixing(Tree item, Statement write, Map<String, Statement> writes) {
-        boolean within = mixes(write, writes);
-        boolean between = mixes(write, firstWrites);
-        if (within || between) {
-            String text = "'" + write.text() + "' takes " + write.target()
-                    + " for another kind of object than a statement before;"
-                    + " expected either append, or write and add";
-            if (within) {
-                problems.add(item.place(), text);
-            } else {
-                problems.addUnlessLenient(item.place(), text);
-            }
+    /** Reports an object that is used both as a list and as a number. */
+    private void refuseMixing(Tree item, Statement write) {
+        Statement first = firstWrites.computeIfAbsent(write.target(), unused -> write);
+        if ((first instanceof Statement.Append) != (write instanceof Statement.Append)) {
+            problems.add(
+                    item.place(),
+                    "'" + write.text() + "' takes " + write.target()
+                            + " for another kind of object than a statement before;"
+                            + " expected either append, or write and add");
         }
-    }
-
-    private static boolean mixes(Statement write, Map<String, Statement> earlier) {
-        Statement first = earlier.computeIfAbsent(write.target(), unused -> write);
-        return (first instanceof Statement.Append) != (write instanceof Statement.Append);
     }
 
     private static Statement statement(String text) throws Malformed {

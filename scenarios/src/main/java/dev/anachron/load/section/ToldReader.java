@@ -154,7 +154,7 @@ public final class ToldReader {
                     && question.atNanos() > durationNanos
                     && item instanceof Mapping keys
                     && keys.value("at") instanceof Tree.Scalar at) {
-                ofVariant.addUnlessLenient(
+                ofVariant.add(
                         at.place(),
                         "this is after the end of the run; expected at most its duration of "
                                 + SimTime.span(durationNanos));

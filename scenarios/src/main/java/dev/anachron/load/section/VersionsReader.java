@@ -94,10 +94,10 @@ public final class VersionsReader {
         }
     }
 
-    /** Reports a problem that only a version has. Earlier releases did not look for these. */
+    /** Reports a problem that only a version has. */
     public static void report(
             String version, SourcePosition place, String text, Problems problems) {
-        problems.addUnlessLenient(place, "in the version '" + version + "', " + text);
+        problems.add(place, "in the version '" + version + "', " + text);
     }
 
     private @Nullable Version version(Tree tree, Protocol usual) {

@@ -93,7 +93,7 @@ final class WorkloadSupport {
         } else if (cluster.shards().divided()) {
             refuse(client, kind, " needs one service; expected no shards");
         } else if (settings.levels().reads().equals(ConsistencyLevel.STRONG)) {
-            problems.addUnlessLenient(
+            problems.add(
                     client.placeOf(ConsistencyKeys.KEY),
                     "a client with a session reads from its own server, never by a broadcast;"
                             + " expected the level 'session', or 'leader' for a sync before each read");

@@ -156,7 +156,6 @@ public final class SystemInPlace {
         Mapping cluster = given.without(KEY)
                 .with(new Entry(place, "protocol", new Scalar(place, profile.protocol())));
         Mapping settings = Tree.mappingOf(given.value(SETTINGS), place);
-        settings = asTheyAreCalledNow(settings);
         Tree nodes = given.value("nodes");
         if (nodes instanceof Items named
                 ? named.items().size() == 1
@@ -183,37 +182,6 @@ public final class SystemInPlace {
         boolean unreadable =
                 given.value(SETTINGS) != null && !(given.value(SETTINGS) instanceof Mapping);
         return unreadable ? cluster : cluster.with(entry(given, SETTINGS, settings));
-    }
-
-    /**
-     * Converts settings of a protocol that represented this system in an earlier version, so that
-     * old scenarios still run. Of a range, the least value is used.
-     */
-    private Mapping asTheyAreCalledNow(Mapping settings) {
-        Mapping renamed = settings;
-        Mapping earlier = profile.part("earlier-settings");
-        for (Entry line : earlier.entries()) {
-            Entry given = settings.find(line.key());
-            if (given == null) {
-                continue;
-            }
-            renamed = renamed.without(line.key());
-            Tree now = SystemProfile.is(earlier, line.key());
-            problems.notice(
-                    given.place(),
-                    profile.name() + " runs protocol '" + profile.protocol() + "', in which '"
-                            + line.key() + "' "
-                            + (now == null ? "has no effect" : "is '" + Tree.textOf(now) + "'"));
-            if (now == null) {
-                ignored.add(line.key());
-            } else if (renamed.find(Tree.textOf(now)) == null) {
-                SourcePosition at = given.value().place();
-                String value = Tree.textOf(given.value()).replaceFirst("\\.\\..*", "");
-                renamed = renamed.with(
-                        new Entry(given.place(), Tree.textOf(now), new Scalar(at, value)));
-            }
-        }
-        return renamed;
     }
 
     /**

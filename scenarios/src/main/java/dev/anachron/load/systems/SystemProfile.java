@@ -60,12 +60,6 @@ public record SystemProfile(String name, Mapping tree) {
         throw new IllegalStateException("the profile of " + name + ": " + problems.all());
     }
 
-    /** The profile of an earlier release, if that had another protocol; otherwise null. */
-    public @Nullable SystemProfile earlier() {
-        Mapping earlier = part("earlier");
-        return earlier.entries().isEmpty() ? null : new SystemProfile(name, earlier);
-    }
-
     /** The section with this name; an empty map if there is none. */
     public Mapping part(String key) {
         return Tree.mappingOf(tree.value(key), tree.place());

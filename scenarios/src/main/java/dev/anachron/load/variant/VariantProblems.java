@@ -1,8 +1,7 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.text.SourcePosition;
@@ -42,14 +41,11 @@ public final class VariantProblems {
         }
     }
 
-    public void throwIfAny() throws InvalidScenarioException {
+    /** The first problems in the order of the file. */
+    public List<Problem> all() {
         Set<Problem> all = new LinkedHashSet<>(head.all());
         found.forEach((problem, plans) -> all.add(named(problem, plans)));
-        if (all.isEmpty()) {
-            return;
-        }
-        throw new InvalidScenarioException(
-                Problems.first(all.stream().sorted(IN_FILE_ORDER).toList()));
+        return Problems.first(all.stream().sorted(IN_FILE_ORDER).toList());
     }
 
     private Problem named(Problem problem, List<Plan> plans) {

@@ -1,7 +1,5 @@
 package dev.anachron.load.yaml;
 
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
@@ -26,8 +24,6 @@ public final class Problems {
 
     private final Set<Problem> found = new LinkedHashSet<>();
     private final Set<Problem> notices = new LinkedHashSet<>();
-    /** The problems among those found that a lenient scenario may have. */
-    private final Set<Problem> tolerable = new LinkedHashSet<>();
 
     /** The notices about keys without effect, and the keys that have one in some variant. */
     private final Map<WrittenKey, String> unused = new LinkedHashMap<>();
@@ -65,17 +61,6 @@ public final class Problems {
     }
 
     /**
-     * Reports a mistake that an earlier release ran. The reader must continue as that release did,
-     * since stored scenarios run in spite of it.
-     *
-     * @see dev.anachron.load.StoredScenario
-     */
-    public void addUnlessLenient(SourcePosition place, String text) {
-        add(place, text);
-        tolerable.add(new Problem(place, text));
-    }
-
-    /**
      * Records whether a key has an effect in one variant. It gets a notice if it has none in any.
      *
      * @param reason why it has none; null if it has one
@@ -105,21 +90,9 @@ public final class Problems {
         used.addAll(others.used);
     }
 
-    /** Whether a lenient scenario may have all problems that were found. */
-    public boolean isTolerable() {
-        return tolerable.containsAll(found);
-    }
-
-    /** Turns the mistakes that an earlier release ran into notices. */
-    public void tolerate() {
-        found.removeAll(tolerable);
-        notices.addAll(tolerable);
-    }
-
     public void addAll(Problems others) {
         found.addAll(others.found);
         mistakes.putAll(others.mistakes);
-        tolerable.addAll(others.tolerable);
         addNoticesOf(others);
     }
 
@@ -225,12 +198,6 @@ public final class Problems {
 
     public Set<Problem> all() {
         return Collections.unmodifiableSet(new LinkedHashSet<>(found));
-    }
-
-    public void throwIfAny() throws InvalidScenarioException {
-        if (!found.isEmpty()) {
-            throw new InvalidScenarioException(first(new ArrayList<>(found)));
-        }
     }
 
     /** The first problems, and the number of the others. */

@@ -1,7 +1,5 @@
 package dev.anachron.load.yaml;
 
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Source;
 import dev.anachron.load.yaml.KeyPath.Role;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.text.Garbled;
@@ -46,7 +44,7 @@ public final class TreeParser {
 
     private static final YAMLFactory FACTORY = YAMLFactory.builder().build();
 
-    private final Source source;
+    private final YamlText source;
     private final @Nullable SourcePosition fixed;
     private final Problems problems;
     private final YAMLParser parser;
@@ -58,7 +56,7 @@ public final class TreeParser {
     private boolean damaged;
 
     private TreeParser(
-            Source source, @Nullable SourcePosition fixed, Problems problems, YAMLParser parser) {
+            YamlText source, @Nullable SourcePosition fixed, Problems problems, YAMLParser parser) {
         this.source = source;
         this.fixed = fixed;
         this.problems = problems;
@@ -67,34 +65,14 @@ public final class TreeParser {
     }
 
     /** The tree of a file; null if there is a problem. */
-    public static @Nullable Tree parse(Source source, Problems problems) {
+    public static @Nullable Tree parse(YamlText source, Problems problems) {
         return parse(source, null, KeyPath.TOP, problems);
-    }
-
-    /**
-     * The keys of a file.
-     *
-     * @param expected the expected content, for messages
-     * @throws InvalidScenarioException if there is any problem
-     */
-    public static Tree.Mapping parseFile(Source source, String expected, Problems problems)
-            throws InvalidScenarioException {
-        Tree tree = parse(source, problems);
-        problems.throwIfAny();
-        if (tree instanceof Tree.Mapping mapping) {
-            return mapping;
-        }
-        String kind = tree == null || tree.isNothing() ? "empty" : tree.kind();
-        SourcePosition start =
-                tree == null ? new SourcePosition(source.name(), 1, 1) : tree.place();
-        problems.add(start, "the file is " + kind + "; expected " + expected);
-        throw new InvalidScenarioException(new ArrayList<>(problems.all()));
     }
 
     /** The tree of a value that no user has typed. All its parts have the same place. */
     public static @Nullable Tree parseOption(
             String value, SourcePosition place, Problems problems) {
-        return parse(new Source(place.file(), value), place, KeyPath.EXACT, problems);
+        return parse(new Piece(place.file(), value), place, KeyPath.EXACT, problems);
     }
 
     /**
@@ -102,12 +80,12 @@ public final class TreeParser {
      */
     public static @Nullable Tree parseTyped(
             String path, String value, SourcePosition place, Problems problems) {
-        return parse(new Source(place.file(), value), place, KeyPath.TOP.below(path), problems);
+        return parse(new Piece(place.file(), value), place, KeyPath.TOP.below(path), problems);
     }
 
     /** Reads the text as it is, and with repaired syntax only if it would be refused that way. */
     private static @Nullable Tree parse(
-            Source source, @Nullable SourcePosition fixed, KeyPath keys, Problems problems) {
+            YamlText source, @Nullable SourcePosition fixed, KeyPath keys, Problems problems) {
         String text = source.text();
         if (text.length() > LARGEST) {
             problems.add(
@@ -118,15 +96,23 @@ public final class TreeParser {
         Attempt attempt = attempt(source, fixed, keys);
         String repaired = attempt.tree == null || attempt.damaged ? Typing.plain(text) : text;
         if (!repaired.equals(text)) {
-            attempt = attempt(new Source(source.name(), repaired), fixed, keys);
+            attempt = attempt(new Piece(source.name(), repaired), fixed, keys);
         }
         problems.addAll(attempt.problems);
         return attempt.tree;
     }
 
+    /** A value or a repaired text, which names no files. */
+    private record Piece(String name, String text) implements YamlText {
+        @Override
+        public boolean file() {
+            return false;
+        }
+    }
+
     private record Attempt(@Nullable Tree tree, boolean damaged, Problems problems) {}
 
-    private static Attempt attempt(Source source, @Nullable SourcePosition fixed, KeyPath keys) {
+    private static Attempt attempt(YamlText source, @Nullable SourcePosition fixed, KeyPath keys) {
         Problems problems = new Problems();
         if (!readable(source, fixed, problems)) {
             return new Attempt(null, false, problems);
@@ -145,7 +131,7 @@ public final class TreeParser {
 
     /** Checks the characters, since the parser reports these without a place. */
     private static boolean readable(
-            Source source, @Nullable SourcePosition fixed, Problems problems) {
+            YamlText source, @Nullable SourcePosition fixed, Problems problems) {
         String text = source.text();
         int line = 1;
         int column = 1;
@@ -185,7 +171,10 @@ public final class TreeParser {
     }
 
     private static void report(
-            JacksonException e, Source source, @Nullable SourcePosition fixed, Problems problems) {
+            JacksonException e,
+            YamlText source,
+            @Nullable SourcePosition fixed,
+            Problems problems) {
         String message = String.valueOf(e.getOriginalMessage());
         YamlSyntaxError mistake = YamlSyntaxError.of(source.text(), message);
         TokenStreamLocation location = e.getLocation();
@@ -393,7 +382,7 @@ public final class TreeParser {
     }
 
     private static SourcePosition place(
-            Source source, @Nullable SourcePosition fixed, int line, int column) {
+            YamlText source, @Nullable SourcePosition fixed, int line, int column) {
         return fixed != null
                 ? fixed
                 : new SourcePosition(source.name(), Math.max(1, line), Math.max(1, column));

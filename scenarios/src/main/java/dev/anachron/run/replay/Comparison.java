@@ -3,6 +3,7 @@ package dev.anachron.run.replay;
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
+import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.TraceReader;
@@ -106,9 +107,9 @@ public record Comparison(
     }
 
     private static Source scenario(Side side) throws DamagedResultException {
-        return new Source(
+        return StoredScenario.of(new Source(
                 side.result().scenarioFile(side.variant()).toString(),
-                side.result().scenarioText(side.variant()));
+                side.result().scenarioText(side.variant())));
     }
 
     private static TraceReader trace(Side side) throws DamagedResultException {

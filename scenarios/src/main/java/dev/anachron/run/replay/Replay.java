@@ -5,7 +5,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.load.StoredScenario;
+import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;

@@ -5,7 +5,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
-import dev.anachron.load.Problem;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.SweepLoader;
@@ -13,6 +12,7 @@ import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.experiment.ValueRange;
 import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.plugin.CodeChecksum;
@@ -53,7 +53,7 @@ public final class Experiment {
     /** @param options a {@code --set} may have several values, and replaces those that the scenario has for its path */
     public Experiment(Source source, Overrides options, RunLimits limits)
             throws InvalidScenarioException {
-        this.section = SweepSection.of(source);
+        this.section = ScenarioLoader.sweep(source);
         this.source = source;
         this.options = options;
         Map<SourcePosition, SourcePosition> written = new HashMap<>();
@@ -172,7 +172,7 @@ public final class Experiment {
                         "client, group or region with clients",
                         name,
                         known));
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
     }
 
     private static InvalidScenarioException invalid(SourcePosition place, String text) {

@@ -2,6 +2,7 @@ package dev.anachron.search.sweep;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
+import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.InputFiles;
 import dev.anachron.result.StoredSweep;
@@ -91,9 +92,11 @@ public final class Merge {
     /** Writes the whole sweep. */
     public Summary into(Path out)
             throws CannotWriteException, IOException, InvalidScenarioException {
-        String yaml = parts.get(0).scenario().text();
-        Variables variables =
-                VariablesReader.of(new Source(parts.get(0).folder().toString(), yaml), design);
+        StoredSweep first = parts.get(0);
+        Source scenario = StoredScenario.of(new Source(
+                first.folder().resolve(SweepFolder.SCENARIO).toString(),
+                first.scenario().text()));
+        Variables variables = VariablesReader.of(scenario, design);
         List<Lines> lines = new ArrayList<>();
         try (SweepFolder folder = SweepFolder.begin(out, design, false)) {
             for (StoredSweep part : parts) {
@@ -106,7 +109,7 @@ public final class Merge {
                 throw e;
             }
             Summary summary = Sweep.summary(design, variables, folder);
-            folder.finish(SweepFiles.of(summary, folder, yaml));
+            folder.finish(SweepFiles.of(summary, folder, scenario.text()));
             return summary;
         } catch (UncheckedIOException e) {
             throw new CannotWriteException(

@@ -14,6 +14,7 @@ import dev.anachron.result.JUnitXml;
 import dev.anachron.result.JUnitXml.Outcome;
 import dev.anachron.result.JUnitXml.Suite;
 import dev.anachron.result.JUnitXml.Test;
+import dev.anachron.result.ScenarioHeader;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.result.SweepJson;
 import dev.anachron.sweep.Summary;
@@ -36,7 +37,9 @@ public final class SweepFiles {
             Summary summary, SweepFolder folder, String scenario) {
         SortedMap<String, Content> files = forReaders(summary, folder);
         files.put(SweepFolder.SUMMARY, Content.of(SweepJson.summary(summary)));
-        files.put(SweepFolder.SCENARIO, Content.of(scenario));
+        files.put(
+                SweepFolder.SCENARIO,
+                Content.of(ScenarioHeader.added(summary.design().version(), scenario)));
         return files;
     }
 

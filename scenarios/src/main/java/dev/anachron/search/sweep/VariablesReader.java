@@ -24,7 +24,7 @@ final class VariablesReader {
     private VariablesReader() {}
 
     static Variables of(Source scenario, Design design) throws InvalidScenarioException {
-        SweepSection section = SweepSection.of(scenario);
+        SweepSection section = ScenarioLoader.sweep(scenario);
         List<Factor> factors = IntStream.range(0, design.cells().get(0).sets().size())
                 .mapToObj(index -> factor(
                         index,

@@ -96,12 +96,10 @@ public final class Grading {
         // One unlucky seed must not cost a student the points, so one real test of each variant is
         // enough.
         Map<String, List<String>> vacuity = new LinkedHashMap<>();
-        List<String> sets = TaskDeadline.sets(
-                ScenarioLoader.load(task.scenario(), Overrides.NONE).scenario());
         for (int i = 0; i < task.seeds(); i++) {
             long seed = Seeds.of(lab, task, student, i);
             Loaded loaded =
-                    ScenarioLoader.load(task.scenario(), new Overrides(sets, seed, List.of()));
+                    ScenarioLoader.load(task.scenario(), new Overrides(List.of(), seed, List.of()));
             try {
                 List<Judged> runs = runs(loaded, stores);
                 for (Judged judged : runs) {

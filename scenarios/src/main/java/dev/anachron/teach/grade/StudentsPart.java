@@ -5,8 +5,8 @@ import dev.anachron.engine.Run;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.history.Operation;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Problem;
 import dev.anachron.load.course.Lab;
+import dev.anachron.load.yaml.Problem;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
@@ -87,7 +87,7 @@ record StudentsPart(List<String> protocols) {
                 || judged.variant().expectations().stream().anyMatch(StudentsPart::limitsAnswers);
     }
 
-    static boolean limitsAnswers(Expectation expectation) {
+    private static boolean limitsAnswers(Expectation expectation) {
         return expectation.subject().startsWith("availability")
                 && expectation.demand() instanceof Expectation.Compares bound
                 && bound.relation() != Expectation.Relation.AT_LEAST

@@ -14,7 +14,6 @@ import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
@@ -41,13 +40,13 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
      */
     public static TakenOver of(String start, List<String> changes) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Tree.Mapping tree = TreeParser.parseFile(source(start), "a scenario", problems);
+        Tree.Mapping tree = source(start).keys("a scenario", problems);
         for (String change : changes) {
             Tree.Entry entry = SetOption.parse(change, problems);
             tree = entry == null ? tree : Changes.apply(tree, entry, problems);
         }
         ScenarioReader.top(tree, problems);
-        problems.throwIfAny();
+        InvalidScenarioException.throwIfAny(problems);
         String yaml = ResolvedYaml.write(tree);
         Scenario scenario = ScenarioLoader.load(source(yaml), Overrides.NONE).scenario();
         return new TakenOver(yaml, tree, scenario.variants().get(0), scenario.seed());

@@ -20,25 +20,6 @@ levels:
     source: "ZooKeeper internals, Consistency guarantees: sync is not a quorum operation, so that sync and then read is up to date unless the leader has been replaced and does not know"
 driver: { is: { routing: nearest }, source: "StaticHostProvider: a client stays with one server, and takes the next if that fails. That it prefers the nearest is ours: there the order is random" }
 default: { is: { reads: read }, source: "Programmer's guide: getData without sync" }
-# Scenarios that were written when this profile ran on Raft: what their settings are now. Those
-# without an equivalent have no effect.
-earlier-settings:
-  election-timeout: { is: sync-limit }
-  check-quorum: {}
-  pre-vote: {}
-  session-wait: {}
-# The profile of that time, for scenarios that name other parts of Raft, such as its messages.
-earlier:
-  protocol: { is: raft }
-  settings:
-    election-timeout: { is: 10s..15s }
-    heartbeat: { is: 100ms }
-    check-quorum: { is: true }
-    session-wait: { is: 1s }
-  levels:
-    read: { reads: { level: session, routing: sticky } }
-    sync-read: { reads: { level: leader, routing: leader } }
-  default: { is: { reads: read } }
 measured:
   against: ZooKeeper 3.8.0 with its Java client
   method: "Three servers; one client reads at the leader and one writes at the followers, each 15 times a second. The leader is killed or cut off, five times each."

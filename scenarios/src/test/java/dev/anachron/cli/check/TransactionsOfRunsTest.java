@@ -78,14 +78,12 @@ class TransactionsOfRunsTest {
             append x=1           | append x=2           | read x  | violated | [:r "x" [2]]
             write x=1, write y=1 | write x=2, write y=2 | read z  | holds    | [[:w "x" 2] [:w "y" 2]]
             write p1=1           | write p2=1           | read p* | violated | [[:r "p1" nil] [:r "p2" 1]]
-            write x=1            | append x=2           | read x  | holds    | [:r "x" [2]]
             """)
     void theHistoryHasWhatClientsWereTold(
             String lost, String next, String last, String verdict, String told) throws Exception {
         Path scenario = Files.writeString(
                 folder.resolve("cut.yaml"), """
                 name: cut
-                lenient: true # one case has a number and a list in one object
                 duration: 1s
                 cluster: { protocol: transactions, nodes: 1, disk: { sync: 5s } }
                 clients: [ { name: a } ]

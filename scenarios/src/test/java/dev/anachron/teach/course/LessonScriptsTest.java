@@ -11,7 +11,6 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.LessonScript.Step;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.trace.TraceEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +113,7 @@ class LessonScriptsTest {
     void theStepsOfTheGuideNameTheFileOfTheirScenario(@TempDir Path folder) throws Exception {
         String[] blocks =
                 Files.readString(Path.of("../docs/guide/lesson.md")).split("```(yaml)?", -1);
-        Source steps = SourceFiles.read(
+        Source steps = Source.read(
                 Files.writeString(folder.resolve("steps.yaml"), blocks[3]).toString(), "steps");
         assertThatThrownBy(() -> LessonScript.read(steps))
                 .isInstanceOf(InvalidScenarioException.class)

@@ -9,7 +9,6 @@ import dev.anachron.load.course.Challenge;
 import dev.anachron.load.course.ChallengeReader;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.SyllabusReader;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.OwnCourse;
@@ -96,11 +95,11 @@ class ChallengeJudgeTest {
         String folder = "src/test/resources/course/";
         ChallengePage page = ChallengePage.all(
                         SyllabusReader.read(
-                                SourceFiles.read(folder + "lose-the-repair.yaml", "a syllabus"),
+                                Source.read(folder + "lose-the-repair.yaml", "a syllabus"),
                                 List.of("late-repair")),
                         Map.of(
                                 "late-repair",
-                                SourceFiles.read(folder + "late-repair.yaml", "a scenario")))
+                                Source.read(folder + "late-repair.yaml", "a scenario")))
                 .get(0);
         List<String> solution = page.challenge().solution();
         List<String> blocking = List.of("cluster.settings.read-repair=blocking");

@@ -12,7 +12,6 @@ import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.SyllabusReader;
-import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.teach.course.ChallengePage;
 import dev.anachron.teach.course.Courses;
 import java.util.List;
@@ -42,7 +41,7 @@ class QuorumExerciseTest {
     void onlyOverlappingQuorumsAreAccepted(int nodes, String repair, boolean oneNodeEach)
             throws Exception {
         String sizes = IntStream.rangeClosed(2, nodes).boxed().toList().toString();
-        Source written = SourceFiles.read(CASES + "quorum-course.yaml", "a syllabus");
+        Source written = Source.read(CASES + "quorum-course.yaml", "a syllabus");
         String text = written.text()
                 .replace("[2, 3]", sizes)
                 .replace("[2]", sizes)
@@ -82,7 +81,7 @@ class QuorumExerciseTest {
     void theAuthorLearnsThatThePageRefusesTheSolution() throws Exception {
         Source mixed = new Library().find(CASES + "mixed.yaml");
         Syllabus course = SyllabusReader.read(
-                SourceFiles.read(CASES + "mixed-course.yaml", "a syllabus"), List.of("mixed"));
+                Source.read(CASES + "mixed-course.yaml", "a syllabus"), List.of("mixed"));
         ChallengePage page = ChallengePage.all(course, Map.of("mixed", mixed)).get(0);
 
         assertThat(page.refusal()).isEmpty();
@@ -109,8 +108,7 @@ class QuorumExerciseTest {
 
     @Test
     void namesThatMatchNoMessageAreReported() throws Exception {
-        assertThat(LessonScript.read(SourceFiles.read(CASES + "steps.yaml", "steps"))
-                        .notices())
+        assertThat(LessonScript.read(Source.read(CASES + "steps.yaml", "steps")).notices())
                 .hasSize(2)
                 .first()
                 .asString()

@@ -43,6 +43,7 @@ public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
     private static final List<String> FILES = List.of(
             "measured/aws-2017.csv",
             "measured/azure-2026.csv",
+            "stored/zookeeper-on-raft.yaml",
             "systems/cassandra.yaml",
             "systems/cockroachdb.yaml",
             "systems/consul.yaml",

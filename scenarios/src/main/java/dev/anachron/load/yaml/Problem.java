@@ -1,4 +1,4 @@
-package dev.anachron.load;
+package dev.anachron.load.yaml;
 
 import dev.anachron.text.SourcePosition;
 

@@ -1,0 +1,34 @@
+package dev.anachron.result;
+
+import java.util.regex.Pattern;
+
+/** The comment with which a stored scenario names its version and format, so that it can be migrated wherever it lies. */
+public final class ScenarioHeader {
+    /** The format of today's scenarios, in files and in links. */
+    public static final int FORMAT = 2;
+
+    private static final String BEGINNING = "# Written by Anachron ";
+    private static final Pattern LINE = Pattern.compile("(?m)^" + BEGINNING + ".*\\r?\\n");
+    private static final Pattern WITH_FORMAT =
+            Pattern.compile("(?m)^" + BEGINNING + "\\S+ in format \\d");
+
+    private ScenarioHeader() {}
+
+    /** The scenario with today's header in place of any other. */
+    public static String added(String version, String yaml) {
+        return BEGINNING + version + " in format " + FORMAT
+                + ". Another version may give other events.\n" + removed(yaml);
+    }
+
+    static String removed(String yaml) {
+        return LINE.matcher(yaml).replaceFirst("");
+    }
+
+    public static boolean isIn(String yaml) {
+        return LINE.matcher(yaml).find();
+    }
+
+    public static boolean namesFormat(String yaml) {
+        return WITH_FORMAT.matcher(yaml).find();
+    }
+}

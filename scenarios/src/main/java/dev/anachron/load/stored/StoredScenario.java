@@ -1,0 +1,162 @@
+package dev.anachron.load.stored;
+
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.section.ToldReader;
+import dev.anachron.load.variant.ResolvedYaml;
+import dev.anachron.load.variant.WrittenFor;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Problem;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.result.ScenarioHeader;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the scenario of a result, a sweep, a kept test or a link. Its runs stay the same, although its text may change. */
+public final class StoredScenario {
+    private static final String LENIENT = "lenient";
+    private static final String VARIANTS = "variants";
+
+    /** The sections of a variant that a migration can change. */
+    private static final List<String> SECTIONS =
+            List.of("cluster", "clients", "script", "faults", "expect");
+
+    private StoredScenario() {}
+
+    /** Migrates a text only if its header says that Anachron stored it. */
+    public static Source ifHeaded(Source source) {
+        return ScenarioHeader.isIn(source.text()) ? of(source) : source;
+    }
+
+    /** Today's text of a stored scenario. One that names no format has format 1. */
+    public static Source of(Source source) {
+        if (ScenarioHeader.namesFormat(source.text())
+                || !(TreeParser.parse(source, new Problems()) instanceof Mapping stored)
+                || problems(source, stored).isEmpty()) {
+            return source;
+        }
+        Problems notices = new Problems();
+        Mapping today = withVariants(stored.without(LENIENT), notices);
+        today = withoutLateQuestions(today, problems(source, today), notices);
+        if (today.equals(stored)) {
+            return source;
+        }
+        today = withAuthorsText(stored, today);
+        return new Source(
+                source.name(),
+                TreeWriter.write(today),
+                source.file(),
+                new Source.Rewritten(today, notices.notices()));
+    }
+
+    private static List<Problem> problems(Source source, Mapping tree) {
+        try {
+            ScenarioLoader.loadPart(source, tree);
+            return List.of();
+        } catch (InvalidScenarioException e) {
+            return e.problems();
+        }
+    }
+
+    /** Migrates each variant alone. Where its changes no longer lead to the result, it replaces the whole section. */
+    private static Mapping withVariants(Mapping stored, Problems notices) {
+        ScenarioReader head = new ScenarioReader(ScenarioReader.top(stored, new Problems()));
+        Mapping root = StoredVariant.withSweep(stored);
+        for (Plan plan : head.plans()) {
+            Mapping wanted = StoredVariant.migrated(variant(stored, plan), head.seed(), notices);
+            Entry changes = plan.tree();
+            for (String key : SECTIONS) {
+                Tree section = wanted.value(key);
+                if (changes == null) {
+                    root = section == null ? root : with(root, key, section);
+                } else if (!text(section).equals(text(section(root, plan, changes, key)))) {
+                    changes = replacing(changes, key, section);
+                }
+            }
+            if (changes != null) {
+                root = with(
+                        root,
+                        VARIANTS,
+                        Tree.mappingOf(root.value(VARIANTS), root.place()).with(changes));
+            }
+        }
+        return root;
+    }
+
+    private static Mapping variant(Mapping root, Plan plan) {
+        return ResolvedYaml.variant(root, plan, new Problems());
+    }
+
+    /** What a variant's changes make of a section; the whole tree, which equals no section, if one of their paths is gone. */
+    private static @Nullable Tree section(Mapping root, Plan plan, Entry changes, String key) {
+        Problems problems = new Problems();
+        Mapping tree = ResolvedYaml.variant(
+                root, new Plan(plan.name(), only(changes, key, true)), problems);
+        return problems.isEmpty() ? tree.value(key) : tree;
+    }
+
+    private static Entry replacing(Entry changes, String key, @Nullable Tree section) {
+        Entry others = only(changes, key, false);
+        Tree value = Objects.requireNonNullElse(section, new Tree.Scalar(changes.place(), null));
+        return new Entry(
+                changes.place(), changes.key(), with((Mapping) others.value(), key, value));
+    }
+
+    /** A variant with only the changes inside a section, or only those outside it. */
+    private static Entry only(Entry changes, String section, boolean inside) {
+        List<Entry> kept = Tree.entriesOf(changes.value()).stream()
+                .filter(one -> Changes.split(one.key()).get(0).equals(section) == inside)
+                .toList();
+        return new Entry(changes.place(), changes.key(), new Mapping(changes.place(), kept));
+    }
+
+    private static String text(@Nullable Tree tree) {
+        return tree == null ? "" : TreeWriter.flow(tree);
+    }
+
+    /** No reader saw a question after the end of the run. */
+    private static Mapping withoutLateQuestions(
+            Mapping root, List<Problem> problems, Problems notices) {
+        List<Tree> all = Fields.items(root.value(ToldReader.QUESTIONS));
+        List<Tree> late = all.stream()
+                .filter(one -> one instanceof Mapping question
+                        && StoredVariant.isRefused(question.value("at"), problems))
+                .toList();
+        late.forEach(one -> notices.notice(
+                one.place(), "this question is after the end of the run, and is left out"));
+        List<Tree> kept = all.stream().filter(one -> !late.contains(one)).toList();
+        return late.isEmpty()
+                ? root
+                : kept.isEmpty()
+                        ? root.without(ToldReader.QUESTIONS)
+                        : with(root, ToldReader.QUESTIONS, new Tree.Items(root.place(), kept));
+    }
+
+    /** The runs are the same, so a text that was written for them still fits. */
+    private static Mapping withAuthorsText(Mapping stored, Mapping today) {
+        List<String> known =
+                List.of(Tree.textOf(stored.value(ScenarioReader.WRITTEN_FOR)).split(" "));
+        return known.containsAll(WrittenFor.of(stored).fingerprints())
+                ? WrittenFor.of(today).in(today)
+                : today;
+    }
+
+    /** The map with another value for a key, which keeps its place. */
+    static Mapping with(Mapping map, String key, Tree value) {
+        return map.with(new Entry(
+                Optional.ofNullable(map.find(key)).map(Entry::place).orElse(value.place()),
+                key,
+                value));
+    }
+}

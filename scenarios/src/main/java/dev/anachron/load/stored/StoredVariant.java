@@ -1,0 +1,212 @@
+package dev.anachron.load.stored;
+
+import static dev.anachron.load.stored.StoredScenario.with;
+
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.systems.SystemInPlace;
+import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.variant.VariantContent;
+import dev.anachron.load.yaml.Problem;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.text.Resources;
+import dev.anachron.text.SourcePosition;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** One variant of a scenario of format 1, on its way to today's form. */
+record StoredVariant(Mapping tree, long seed, Problems notices) {
+    private static final String CLUSTER = "cluster";
+    private static final String SETTINGS = "settings";
+    private static final String ELECTION_TIMEOUT = "election-timeout";
+    private static final String SYNC_LIMIT = "sync-limit";
+    private static final Pattern NUMBER = Pattern.compile("\\d++(\\.\\d++)?+(?!\\s*[%a-z])");
+
+    /** The reading with the fewest mistakes. ZooKeeper ran on Raft only if that spared it one. */
+    static Mapping migrated(Mapping tree, long seed, Problems notices) {
+        StoredVariant stored = new StoredVariant(tree, seed, new Problems());
+        List<StoredVariant> readings = new ArrayList<>(
+                isZooKeeper(tree) ? List.of(stored.onZab(), stored.onRaft()) : List.of(stored));
+        readings.addAll(readings.stream().map(StoredVariant::corrected).toList());
+        StoredVariant best = readings.stream()
+                .min(Comparator.comparingInt(one -> one.problems().size()))
+                .orElseThrow();
+        notices.addNoticesOf(best.notices);
+        return best.tree;
+    }
+
+    private Collection<Problem> problems() {
+        Problems problems = new Problems();
+        VariantContent.withoutNotices(tree, seed, Catalogues.standard(), problems);
+        return problems.all();
+    }
+
+    static boolean isRefused(@Nullable Tree value, Collection<Problem> problems) {
+        return value != null && isRefused(value.place(), problems);
+    }
+
+    private static boolean isRefused(SourcePosition place, Collection<Problem> problems) {
+        return problems.stream().anyMatch(one -> one.place().equals(place));
+    }
+
+    private static Mapping section(Mapping map, String key) {
+        return Tree.mappingOf(map.value(key), map.place());
+    }
+
+    // ZooKeeper
+
+    private static boolean isZooKeeper(Mapping tree) {
+        return Tree.textOf(section(tree, CLUSTER).value(SystemInPlace.KEY)).equals("zookeeper");
+    }
+
+    /** Raft's election timeout was ZAB's limit, with the least value of a range. Three other settings had no effect. */
+    private StoredVariant onZab() {
+        Problems changes = new Problems();
+        Mapping cluster = section(tree, CLUSTER);
+        Mapping stored = section(cluster, SETTINGS);
+        Mapping settings = stored;
+        for (Entry one : stored.entries()) {
+            if (one.key().equals(ELECTION_TIMEOUT) && stored.find(SYNC_LIMIT) == null) {
+                changes.notice(one.place(), "'" + one.key() + "' is read as '" + SYNC_LIMIT + "'");
+                settings = with(settings.without(one.key()), SYNC_LIMIT, least(one.value()));
+            } else if (List.of(ELECTION_TIMEOUT, "check-quorum", "pre-vote", "session-wait")
+                    .contains(one.key())) {
+                changes.notice(one.place(), "'" + one.key() + "' has no effect, and is left out");
+                settings = settings.without(one.key());
+            }
+        }
+        return settings.equals(stored)
+                ? this
+                : new StoredVariant(
+                        with(tree, CLUSTER, with(cluster, SETTINGS, settings)), seed, changes);
+    }
+
+    private static Tree least(Tree range) {
+        return range instanceof Tree.Items list
+                ? new Tree.Items(
+                        list.place(),
+                        list.items().stream().map(StoredVariant::least).toList())
+                : new Scalar(range.place(), Tree.textOf(range).replaceFirst("\\.\\..*", ""));
+    }
+
+    /** The scenario in which a sweep of ZooKeeper varies ZAB's limit in place of Raft's timeout. */
+    static Mapping withSweep(Mapping root) {
+        String path = CLUSTER + "." + SETTINGS + ".";
+        Mapping sweep = section(root, "sweep");
+        Mapping vary = section(sweep, "vary");
+        Tree values = vary.value(path + ELECTION_TIMEOUT);
+        if (!isZooKeeper(root) || !(values instanceof Tree.Items)) {
+            return root;
+        }
+        Mapping today =
+                with(vary.without(path + ELECTION_TIMEOUT), path + SYNC_LIMIT, least(values));
+        return with(root, "sweep", with(sweep, "vary", today));
+    }
+
+    private StoredVariant onRaft() {
+        Problems changes = new Problems();
+        Tree system = Objects.requireNonNull(section(tree, CLUSTER).value(SystemInPlace.KEY));
+        changes.notice(
+                system.place(), "this scenario names parts of Raft, so it runs protocol 'raft'");
+        Tree profile = TreeParser.parseOption(
+                Resources.text(StoredVariant.class, "zookeeper-on-raft.yaml"),
+                system.place(),
+                changes);
+        SystemProfile onRaft =
+                new SystemProfile("zookeeper", (Mapping) Objects.requireNonNull(profile));
+        Mapping replaced = SystemInPlace.of(tree, onRaft, changes);
+        return changes.isEmpty() ? new StoredVariant(replaced, seed, changes) : this;
+    }
+
+    // Mistakes that have an equivalent
+
+    private StoredVariant corrected() {
+        Collection<Problem> problems = problems();
+        StoredVariant next = new StoredVariant(tree, seed, new Problems());
+        next.notices.addNoticesOf(notices);
+        return next.withoutUnknownTimers(problems)
+                .withSessionReads(problems)
+                .withPercents(problems);
+    }
+
+    private StoredVariant changed(String key, Tree value) {
+        return tree.value(key) == null
+                ? this
+                : new StoredVariant(with(tree, key, value), seed, notices);
+    }
+
+    private StoredVariant withoutUnknownTimers(Collection<Problem> problems) {
+        if (!(tree.value("faults") instanceof Tree.Items faults)) {
+            return this;
+        }
+        List<Tree> kept = new ArrayList<>();
+        for (Tree fault : faults.items()) {
+            if (fault instanceof Mapping keys
+                    && isRefused(section(keys, "timeout").value("timer"), problems)) {
+                notices.notice(fault.place(), "this fault names an unknown timer, and is left out");
+            } else {
+                kept.add(fault);
+            }
+        }
+        return changed("faults", new Tree.Items(faults.place(), kept));
+    }
+
+    private StoredVariant withSessionReads(Collection<Problem> problems) {
+        if (!(tree.value("clients") instanceof Tree.Items clients)) {
+            return this;
+        }
+        List<Tree> all = new ArrayList<>();
+        for (Tree item : clients.items()) {
+            all.add(item instanceof Mapping client ? withSessionReads(client, problems) : item);
+        }
+        return changed("clients", new Tree.Items(clients.place(), all));
+    }
+
+    private Mapping withSessionReads(Mapping client, Collection<Problem> problems) {
+        Entry key = client.find("consistency");
+        Tree levels = client.value("consistency");
+        Tree reads = levels instanceof Mapping both ? both.value("reads") : levels;
+        if (key == null
+                || reads == null
+                || !Tree.textOf(reads).equals("strong")
+                || !isRefused(key.place(), problems)) {
+            return client;
+        }
+        notices.notice(reads.place(), "a client with a session reads at the level 'session'");
+        Tree session = new Scalar(reads.place(), "session");
+        return with(
+                client,
+                "consistency",
+                levels instanceof Mapping both ? with(both, "reads", session) : session);
+    }
+
+    /** A bound of 99 on a share meant 9,900 %. */
+    private StoredVariant withPercents(Collection<Problem> problems) {
+        Mapping expect = section(tree, "expect");
+        for (Entry one : expect.entries()) {
+            String text = Tree.textOf(one.value());
+            Matcher bound = NUMBER.matcher(text);
+            if (isRefused(one.value(), problems) && bound.find()) {
+                String percent =
+                        new BigDecimal(bound.group()).movePointRight(2).toPlainString() + "%";
+                notices.notice(one.value().place(), bound.group() + " is read as " + percent);
+                expect = with(
+                        expect,
+                        one.key(),
+                        new Scalar(one.value().place(), bound.replaceFirst(percent)));
+            }
+        }
+        return changed("expect", expect);
+    }
+}
