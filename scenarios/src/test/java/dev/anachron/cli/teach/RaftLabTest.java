@@ -37,6 +37,9 @@ class RaftLabTest {
     @TempDir
     Path folder;
 
+    /** With a secret, programs are confined. Wrong programs keep the practice seeds, for which their causes are known. */
+    private String secret = "";
+
     @Test
     @Tag("long")
     void theSolutionInJavaGetsAllPoints() throws IOException {
@@ -265,6 +268,7 @@ class RaftLabTest {
     }
 
     private void assertAllPoints(Path solution) throws IOException {
+        secret = "\nsecret: two boats";
         for (int i = 1; i <= Integer.getInteger("anachron.students", 1); i++) {
             Ran ran = grade(solution, "student" + i);
             assertThat(ran.out())
@@ -274,13 +278,12 @@ class RaftLabTest {
         }
     }
 
-    /** With a secret, so that programs are confined. In the sample, each task has one seed and each hunt a few runs. */
+    /** In the sample, each task has one seed and each hunt a few runs. */
     private Path lab() throws IOException {
         Path copy = Files.createDirectories(folder.resolve("lab"));
         try (Stream<Path> files = Files.list(LAB)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String text =
-                        Files.readString(file).replace("\ntasks:", "\nsecret: two boats\ntasks:");
+                String text = Files.readString(file).replace("\ntasks:", secret + "\ntasks:");
                 Files.writeString(
                         copy.resolve(file.getFileName()),
                         Sample.isActive()
