@@ -1,5 +1,8 @@
 package dev.anachron.docs;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -13,6 +16,7 @@ import java.util.stream.Collectors;
  *   <li>A block after a sentence that ends with {@code `name.ext`:} is a file.
  *   <li>In a block of text or shell that begins with "$ ", such lines are commands and the others their output. In
  *       any other, each line is a command. So is {@code `anachron …`} in a sentence.
+ *   <li>A link to the README gives the reader the files that it shows.
  *   <li>A command ends with exit code 0, unless it has a comment such as "# exit 1".
  * </ul>
  */
@@ -20,7 +24,8 @@ final class Guide {
     private static final Pattern PART = Pattern.compile(
             "(?:`(?<file>[\\w./-]+\\.\\w+)`:\\s+)?^ *```(?<language>\\w*)\n(?<block>.*?)^ *```"
                     + "|`(?<inline>(?:\\./)?anachron\\s[^`]+)`"
-                    + "|\\]\\((?<link>\\.\\./(?:examples|labs)/[^)#]+)",
+                    + "|\\]\\((?<link>\\.\\./(?:examples|labs)/[^)#]+)"
+                    + "|\\]\\((?<readme>\\.\\./\\.\\./README\\.md)",
             Pattern.DOTALL | Pattern.MULTILINE);
     private static final List<String> TERMINAL =
             List.of("", "text", "sh", "bash", "shell", "console");
@@ -63,12 +68,16 @@ final class Guide {
         }
     }
 
-    static List<Step> steps(String page) {
+    static List<Step> steps(String page) throws IOException {
         List<Step> steps = new ArrayList<>();
         Matcher part = PART.matcher(page);
         while (part.find()) {
             if (part.group("link") != null) {
                 steps.add(new LinkedFile(part.group("link")));
+            } else if (part.group("readme") != null) {
+                steps(Files.readString(Path.of("../README.md"))).stream()
+                        .filter(ShownFile.class::isInstance)
+                        .forEach(steps::add);
             } else if (part.group("inline") != null) {
                 steps.add(Command.of(part.group("inline"), ""));
             } else if (TERMINAL.contains(part.group("language"))) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Follows each {@link Guide} in an empty folder, and compares exit codes and output. It needs Python and a C compiler.
- * {@code -Danachron.only=hunt.md,sweeps.md} selects pages.
+ * {@code -Danachron.only=hunt.md,experiments.md} selects pages.
  */
 @Tag("long")
 class GuidesTest {

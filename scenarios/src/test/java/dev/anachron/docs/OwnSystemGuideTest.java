@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of the guide "Test your own system" does what the guide says. */
+/** The code of the section "Your own system" does what the guide says. */
 @Tag("long")
 class OwnSystemGuideTest {
     private static final Pattern SOURCE = Pattern.compile("(?s)```java\n(.*?class (\\w+).*?)```");
@@ -31,7 +31,7 @@ class OwnSystemGuideTest {
     /** The message with which its test fails; empty if it passes. */
     private String failure(UnaryOperator<String> change) throws Exception {
         List<String> words = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
-        Matcher source = SOURCE.matcher(Files.readString(Path.of("../docs/guide/own-system.md")));
+        Matcher source = SOURCE.matcher(Files.readString(Path.of("../docs/guide/libraries.md")));
         assertThat(source.find()).isTrue();
         words.add(write(source.group(2) + ".java", change.apply(source.group(1))));
         for (String name : List.of("Store.java", "StoreProtocol.java")) {

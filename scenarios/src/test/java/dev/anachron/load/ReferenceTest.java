@@ -74,9 +74,8 @@ class ReferenceTest {
 
     @ParameterizedTest
     @EnumSource(Limit.class)
-    void theGlossaryHasTheLimit(Limit limit) throws IOException {
-        assertThat(Files.readString(Path.of("../docs/reference/glossary.md"))
-                        .replaceAll("\\s+", " "))
+    void theManualHasTheLimit(Limit limit) throws IOException {
+        assertThat(Files.readString(Path.of("../docs/reference/limits.md")).replaceAll("\\s+", " "))
                 .contains(String.format(Locale.ROOT, " %,d %s", limit.most(), limit.what()));
     }
 }

@@ -102,7 +102,7 @@ class SystemsReferenceTest {
         Mapping measured = profile.part("measured");
         line("");
         if (measured.entries().isEmpty()) {
-            line("**Not measured** against the real system: it only follows its documents.");
+            line("**No table of measurements.** The profile follows the system's documents.");
             return;
         }
         line("**Measured** against " + Tree.textOf(measured.value("against")) + ". "
