@@ -23,13 +23,13 @@ var FilmEvents;
 /**
  * @typedef {{number: !Array<number>, type: !Array<number>, text: !Array<number>, from: !Array<number>,
  *   to: !Array<number>, sent: !Float64Array, arrived: !Float64Array, ended: !Float64Array, fate: !Array<number>,
- *   why: !Array<number>, answer: (!Array<number>|undefined)}}
+ *   why: !Array<number>, answer: !Array<number>}}
  */
 var FilmMessages;
 
 /**
  * @typedef {{id: !Array<number>, client: !Array<number>, invoked: !Float64Array, returned: !Float64Array,
- *   outcome: !Array<number>, failure: (!Array<number>|undefined), call: !Array<number>, brief: !Array<number>,
+ *   outcome: !Array<number>, failure: !Array<number>, call: !Array<number>, brief: !Array<number>,
  *   argument: !Array<number>, many: !Array<number>, result: !Array<number>, key: !Array<number>,
  *   servedBy: !Array<number>, kind: !Array<number>, mark: !Array<number>, stale: !Array<number>}}
  */

@@ -16,8 +16,7 @@
 <h2>The story${named && !imprint.recorded() ? " of ‘" + variant.row().name() + "’" : ""}@if(!sole || imprint.recorded()) @template.outcome(row = variant.row())@endif</h2>
 @if(!own.isEmpty())<p class="set-up-line">${own}</p>@endif
 @if(!variant.row().story().isEmpty())<p class="about">${variant.row().story()}</p>@endif
-@if(!variant.row().distinction().phrases().isEmpty())<p class="changes">${variant.row().distinction().sentence()}</p>
-@elseif(!variant.row().changes().isEmpty())<details class="changes"><summary>What this variant changes in the scenario</summary>@for(var change : variant.row().changes())<code>${change}</code> @endfor</details>@endif
+@if(!variant.row().changes().isEmpty())<details class="changes"><summary>What this variant changes in the scenario</summary>@for(var change : variant.row().changes())<code>${change}</code> @endfor</details>@endif
 @if(!variant.row().vacuous().isEmpty())<aside class="vacuous" aria-label="Vacuous run">
 <p class="flag">⚠ Vacuous: this run proves less than it seems to.</p>
 <ul>

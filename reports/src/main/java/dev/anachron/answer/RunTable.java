@@ -16,7 +16,7 @@ import java.util.List;
  * @param notes sentences on how to read them
  */
 public record RunTable(List<Table> parts, List<String> notes, Common common) {
-    /** This value is used for a recorded history, or a page of an earlier version. */
+    /** This value is used for a recorded history. */
     public static final RunTable NONE = new RunTable(List.of(), List.of(), Common.NONE);
 
     private static final int ROWS_AT_MOST = 20;

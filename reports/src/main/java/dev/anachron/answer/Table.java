@@ -11,12 +11,18 @@ import java.util.stream.Stream;
  * @param texts the number of leading columns that say what a row is about
  */
 public record Table(List<String> headings, List<List<String>> rows, int texts, Marks marks) {
+    public Table {
+        if (marks.kinds.size() != headings.size()
+                || marks.harm.size() < rows.size()
+                || rows.stream().anyMatch(row -> row.size() > headings.size())) {
+            throw new IllegalArgumentException("the marks do not cover the table");
+        }
+    }
+
     /** What a column holds. */
     public enum Kind {
         WORDS,
-        NUMBER,
-        /** Stored reports have this kind. It is shown like any number. */
-        MINOR_NUMBER
+        NUMBER
     }
 
     public record Column(String heading, Kind kind) {
@@ -43,10 +49,7 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
      *
      * @param harm for each row, the columns that show harm
      */
-    public record Marks(List<Kind> kinds, List<List<Integer>> harm) {
-        /** The tables of earlier versions have no marks. */
-        public static final Marks NONE = new Marks(List.of(), List.of());
-    }
+    public record Marks(List<Kind> kinds, List<List<Integer>> harm) {}
 
     /** The table without the columns that are empty in every row, and with each first cell only once in a run of rows. */
     public static Table of(List<Column> columns, List<List<Cell>> rows) {
@@ -90,13 +93,10 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
     }
 
     public Kind kind(int column) {
-        if (column < marks.kinds.size()) {
-            return marks.kinds.get(column);
-        }
-        return column < texts ? Kind.WORDS : Kind.NUMBER;
+        return marks.kinds.get(column);
     }
 
     public boolean showsHarm(int row, int column) {
-        return row < marks.harm.size() && marks.harm.get(row).contains(column);
+        return marks.harm.get(row).contains(column);
     }
 }

@@ -44,9 +44,6 @@ import java.util.stream.Stream;
  *     nothing is decided
  */
 public record VariantHeadline(String value, String what, String but, String style) {
-    /** This value is used for a variant in a page of an earlier version. */
-    public static final VariantHeadline NONE = new VariantHeadline("", "", "", "");
-
     private static final String GOOD = "good";
     private static final String BAD = "bad";
     private static final String PLAIN = "plain";

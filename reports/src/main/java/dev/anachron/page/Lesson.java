@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * There is at least one about the decisive moment.
  */
 public record Lesson(List<Question> questions) {
-    /** This value is used for a variant in a page of an earlier version. */
+    /** This value is used for a recorded history. */
     public static final Lesson NONE = new Lesson(List.of());
 
     private static final String YES = "Yes";

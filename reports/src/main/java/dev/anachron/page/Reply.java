@@ -6,9 +6,6 @@ import java.util.List;
 
 /** An {@link Answer} as a page stores it. */
 public record Reply(String word, List<Answer.Part> parts, String more) {
-    /** This value is used for a page of an earlier version. */
-    public static final Reply NONE = new Reply("", List.of(), "");
-
     static Reply of(Answer answer) {
         return new Reply(answer.word(), answer.parts(), answer.more());
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param rows one for each variant
  */
 public record SidesView(String when, List<String> sides, List<Row> rows) {
-    /** For other scenarios, and for pages of earlier versions. */
+    /** For other scenarios. */
     public static final SidesView NONE = new SidesView("", List.of(), List.of());
 
     public SidesView {

@@ -9,7 +9,7 @@ import dev.anachron.report.Subjects;
  * @param words the subject in plain words
  */
 public record Subject(String name, String words) {
-    /** This value is used for a page of an earlier version. */
+    /** This value is used for a recorded history. */
     public static final Subject NONE = new Subject("", "");
 
     static Subject named(String name) {

@@ -9,8 +9,5 @@ public final class SubjectSelector {
      *
      * @param anchor the anchor of its section
      */
-    public record Choice(String anchor) {
-        /** This value is used for a page of an earlier version. */
-        public static final Choice NONE = new Choice("");
-    }
+    public record Choice(String anchor) {}
 }

@@ -11,7 +11,7 @@ import dev.anachron.report.Texts;
  * @param aborts the number of aborted attempts
  */
 public record TransactionCost(String mean, String aborts) {
-    /** This value is used for a variant without transactions, or in a page of an earlier version. */
+    /** This value is used for a variant without transactions. */
     public static final TransactionCost NONE = new TransactionCost("", "");
 
     static TransactionCost of(Judged judged) {

@@ -32,7 +32,6 @@ public record VariantRow(
         List<Expected> expectations,
         VariantHeadline mark,
         TransactionCost transactions,
-        Distinction distinction,
         VendorDepartures departures) {
     /** The first sentences of a story may have this many characters. */
     private static final int OPENING = 95;
@@ -66,9 +65,6 @@ public record VariantRow(
     public String about() {
         if (!story.isEmpty()) {
             return story;
-        }
-        if (!distinction.phrases().isEmpty()) {
-            return distinction.sentence();
         }
         return changes.isEmpty() ? "The base set-up." : String.join("; ", changes);
     }
@@ -135,7 +131,6 @@ public record VariantRow(
                 expected(judged),
                 mark,
                 TransactionCost.of(judged),
-                Distinction.NONE,
                 new VendorDepartures(judged.variant().departures()));
     }
 

@@ -76,6 +76,11 @@ public final class BrokenPromises {
                 : of(judged, ViolationRanking.ofPromises(judged, Subjects.in(judged, subject)));
     }
 
+    /** Chooses them for a line of a sweep. If none is ranked, the gravest is the main one. */
+    public static List<String> ofSweep(List<String> ranked, List<String> broken) {
+        return of(Stream.concat(ranked.stream(), broken.stream().sorted(gravestFirst())), broken);
+    }
+
     /** Orders the main promises of different runs, the gravest first. */
     public static Comparator<String> gravestFirst() {
         return Comparator.comparingInt(Harm::rank).thenComparing(Comparator.naturalOrder());

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param differing those of the values in which another variant differs
  */
 public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue> differing) {
-    /** This value is used for a recorded history, or a page of an earlier version. */
+    /** This value is used for a recorded history. */
     public static final SetUpLine NONE = new SetUpLine("", List.of(), List.of());
 
     /** The lines of a page, in the order of its variants. */

@@ -27,8 +27,10 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads {@code report.json}: the data of a page with its charts, so that the page and
@@ -36,11 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
  * other programs.
  */
 public final class ReportJson {
-    /**
-     * The version of the format. An addition does not increase it, but needs a default in
-     * {@link LegacyDefaults}.
-     */
-    static final int FORMAT = 4;
+    /** The version of the format. Every change increases it, and needs a step in {@link ReportMigration}. */
+    static final int FORMAT = 5;
 
     static final String FORMAT_KEY = "format";
     static final String REQUEST_KEY = "request";
@@ -48,9 +47,7 @@ public final class ReportJson {
     static final String KIND_KEY = "kind";
     static final String EXPECTATION_KEY = "text";
 
-    static final JsonMapper MAPPER = JsonMapper.builder()
-            .annotationIntrospector(new LegacyDefaults())
-            .injectableValues(LegacyDefaults.defaults())
+    private static final JsonMapper MAPPER = JsonMapper.builder()
             .addMixIn(VariantRow.Expected.class, ExpectedKeys.class)
             .addMixIn(Written.class, Line.class)
             .addMixIn(Axis.class, Kind.class)
@@ -96,7 +93,7 @@ public final class ReportJson {
 
     private ReportJson() {}
 
-    /** A page and its request, which old results lack. */
+    /** A page and its request, which is empty if the page cannot run its scenario. */
     public record Stored(PageView page, String request) {}
 
     /** Reads the page of a result. */
@@ -147,7 +144,8 @@ public final class ReportJson {
         boolean begins = json.nextToken() == JsonToken.START_OBJECT
                 && FORMAT_KEY.equals(json.nextName())
                 && json.nextToken() == JsonToken.VALUE_NUMBER_INT;
-        boolean known = begins && json.getIntValue() == FORMAT;
+        int format = begins ? json.getIntValue() : 0;
+        boolean known = format == FORMAT || format == ReportMigration.FORMAT;
         String key = known ? json.nextName() : null;
         String request = "";
         if (REQUEST_KEY.equals(key)) {
@@ -155,11 +153,12 @@ public final class ReportJson {
             key = json.nextName();
         }
         if (!PAGE_KEY.equals(key)) {
-            throw new DamagedResultException(file + ": is not of format " + FORMAT
-                    + ", the one that this Anachron renders; run the scenario again to have it so");
+            throw new DamagedResultException(
+                    file + ": is not of format " + ReportMigration.FORMAT + " or " + FORMAT
+                            + ", which this Anachron renders; run the scenario again to write it again");
         }
         json.nextToken();
-        PageView page = json.readValueAs(PageView.class);
+        PageView page = format == FORMAT ? json.readValueAs(PageView.class) : migrated(json);
         if (page == null) {
             throw new DamagedResultException(file + ": holds no page");
         }
@@ -167,6 +166,15 @@ public final class ReportJson {
             throw new DamagedResultException(file + ": is damaged: something follows the page");
         }
         return new Stored(page, request);
+    }
+
+    private static @Nullable PageView migrated(JsonParser json) {
+        JsonNode tree = json.readValueAsTree();
+        if (!(tree instanceof ObjectNode page)) {
+            return null;
+        }
+        ReportMigration.apply(page);
+        return MAPPER.treeToValue(page, PageView.class);
     }
 
     private static String place(@Nullable TokenStreamLocation at) {

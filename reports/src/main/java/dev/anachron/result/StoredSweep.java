@@ -52,7 +52,7 @@ public record StoredSweep(Path folder, Design design, long seeds) {
         }
     }
 
-    /** Earlier releases kept no checksums, so their stored scenario takes that place. */
+    /** If {@code summary.json} has no {@code inputs}, the checksum of the stored scenario takes their place. */
     public Design.Inputs inputs() throws CannotWriteException {
         try {
             return design.inputs().scenario().isEmpty()

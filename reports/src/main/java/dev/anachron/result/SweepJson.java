@@ -106,9 +106,7 @@ public final class SweepJson {
                             .put("text", one.text())
                             .put("onlyIfAll", one.onlyIfAll()));
         }
-        if (!ran.table().equals(TableNumbers.NONE)) {
-            put(node.putObject("table"), ran.table());
-        }
+        put(node.putObject("table"), ran.table());
         JsonArray unmet = node.putArray("unmet");
         for (Unmet one : ran.unmet()) {
             JsonObject expectation = unmet.addObject();
@@ -144,7 +142,9 @@ public final class SweepJson {
                 node.required("variant").asString(),
                 texts(node.required("sets")),
                 node.required("seed").asLong(),
-                ended.equals("ran") ? ran(node) : new Failed(how(ended), text(node, "why")),
+                ended.equals("ran")
+                        ? ran(SweepMigration.line(node))
+                        : new Failed(how(ended), text(node, "why")),
                 text(node, "replay"));
     }
 
@@ -157,7 +157,7 @@ public final class SweepJson {
 
     private static Ran ran(JsonNode node) {
         SortedMap<String, Double> measures = numbers(node.required("measures"));
-        JsonNode table = node.path("table");
+        JsonNode table = node.required("table");
         SortedMap<String, Latencies> latencies = new TreeMap<>();
         node.path("latencies")
                 .properties()
@@ -224,7 +224,7 @@ public final class SweepJson {
         return node.required(key).asString();
     }
 
-    private static List<String> texts(JsonNode array) {
+    static List<String> texts(JsonNode array) {
         List<String> texts = new ArrayList<>();
         array.forEach(text -> texts.add(text.asString()));
         return texts;

@@ -31,7 +31,7 @@ final class SweepPaths {
         Path summary = folder.resolve(SUMMARY);
         if (Files.exists(summary)) {
             paths.addAll(List.of(LINES, SUMMARY, PAGE, SCENARIO));
-            // The releases that wrote no answer wrote no table and no charts.
+            // A sweep whose summary.json has no answer has no table and no charts.
             if (JsonTree.of(Files.readString(summary)).has("answer")) {
                 paths.addAll(forReaders(folder));
             }

@@ -45,7 +45,7 @@ public record Design(
     }
 
     /**
-     * Checksums of everything besides seeds and version that decides the runs; empty in sweeps of earlier releases.
+     * Checksums of everything besides seeds and version that decides the runs; empty if {@code summary.json} has no {@code inputs}.
      *
      * @param scenario of all combinations, with the values of their data files
      * @param code of the user's protocols and programs

@@ -107,7 +107,7 @@ public final class Estimate {
         return runs;
     }
 
-    /** The range from this latency to its estimate for all requests, if that is wide. Sweeps of earlier releases lack some estimates. */
+    /** The range from this latency to its estimate for all requests, if that is wide and every run has both. */
     public Optional<LatencyRange> rangeTo(Estimate due) {
         return Double.isFinite(result().value())
                         && Double.isFinite(due.mean())

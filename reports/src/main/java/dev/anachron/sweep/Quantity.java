@@ -56,7 +56,7 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return measure == null || measure.most() == 1 ? "%" : measure.unit();
     }
 
-    /** Gives the run's value in {@link #unit}; NaN if the run does not tell. The first releases measured only answered requests. */
+    /** Gives the run's value in {@link #unit}; NaN if the run does not tell. A percentile that the table lacks may count only answered requests. */
     double in(RunLine.Ran run, Tally cell) {
         if (measure == null) {
             return run.violated().contains(name)

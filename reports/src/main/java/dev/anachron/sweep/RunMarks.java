@@ -16,11 +16,12 @@ import java.util.stream.Stream;
  * What a run of a sweep keeps beside its numbers, so that each is a {@link Measurement} again.
  *
  * @param atLeast the measures whose numbers are lower bounds
- * @param failures by {@linkplain #key kind and clients}; empty in the sweeps of earlier releases
+ * @param failures by {@linkplain #key kind and clients}, or under {@link #TOTAL} alone
  */
 public record RunMarks(List<String> atLeast, SortedMap<String, FailureCount> failures)
         implements Serializable {
-    public static final RunMarks NONE = new RunMarks(List.of(), new TreeMap<>());
+    /** The key of failures that are not known by kind. */
+    public static final String TOTAL = "request";
 
     public static RunMarks of(
             SortedMap<String, Measurement> measures, List<String> rows, Dossier run) {

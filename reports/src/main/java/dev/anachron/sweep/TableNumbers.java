@@ -4,12 +4,14 @@ import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.LeaderChanges;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.Findings;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LateAnswers;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * @param clients the clients, groups or regions that have rows of their own; the empty name stands for all
  * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited
  * @param atLeast those of these numbers that are lower bounds
- * @param broke the promises that the table of the run names as broken, the main one first
+ * @param broke the promises that the table of the sweep names as broken, the main one first
  */
 public record TableNumbers(
         List<String> clients,
@@ -40,10 +42,6 @@ public record TableNumbers(
         List<String> atLeast,
         List<String> broke)
         implements Serializable {
-    /** The sweeps of earlier releases have only their measures. */
-    public static final TableNumbers NONE =
-            new TableNumbers(List.of(), new TreeMap<>(), List.of(), List.of());
-
     /** The measures of each row of clients. */
     public static final List<String> OF_CLIENTS = List.of(
             "latency.read.p50",
@@ -144,8 +142,10 @@ public record TableNumbers(
         }
         numbers.values().removeIf(number -> number.isNaN());
         numbers.replaceAll((name, number) -> RunLine.Ran.asWritten(number));
-        return new TableNumbers(
-                clients, numbers, atLeast, BrokenPromises.ofRunAbout(subject, judged));
+        List<String> broke = BrokenPromises.ofSweep(
+                BrokenPromises.ofRunAbout(subject, judged),
+                Findings.names(judged.findings(), Status.INVALID));
+        return new TableNumbers(clients, numbers, atLeast, broke);
     }
 
     private static void addElected(Dossier run, SortedMap<String, Double> numbers) {

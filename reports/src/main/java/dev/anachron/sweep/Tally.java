@@ -25,7 +25,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Counts the runs of a cell one by one, and keeps only the statistics. */
 public final class Tally {
@@ -111,7 +110,7 @@ public final class Tally {
                     .forEach(
                             (name, number) -> ofTable.computeIfAbsent(name, unused -> new Moments())
                                     .add(number));
-            mainViolations(ran).forEach(name -> named(mainlyBroken, name).add(run));
+            ran.table().broke().forEach(name -> named(mainlyBroken, name).add(run));
             ran.marks()
                     .failures()
                     .forEach((kind, one) -> failures.merge(kind, one, FailureCount::plus));
@@ -143,15 +142,6 @@ public final class Tally {
         } else if (run.ending() instanceof Failed failure) {
             named(failed, failure.how().text()).add(run);
         }
-    }
-
-    /** The runs of earlier releases named fewer promises, or did not rank their violations. */
-    private static List<String> mainViolations(Ran ran) {
-        return BrokenPromises.of(
-                Stream.concat(
-                        ran.table().broke().stream(),
-                        ran.violated().stream().sorted(BrokenPromises.gravestFirst())),
-                ran.violated());
     }
 
     /** The promises that the tables of single runs name as broken, the gravest first, with the seeds of these runs. */
@@ -267,21 +257,15 @@ public final class Tally {
         return lowerBounds.getOrDefault(measure, 0L);
     }
 
-    /** The failures in all runs, among the operations that a quantity concerns. Sweeps of earlier releases have only a total. */
+    /** The failures in all runs, among the operations that a quantity concerns. */
     public FailureCount failures(Quantity quantity) {
-        if (failures.isEmpty()) {
-            long lost = Math.round(ended
-                    * Stream.of("refused", "timed-out", "abandoned")
-                            .mapToDouble(one -> mean("requests." + one))
-                            .sum());
-            return new FailureCount(
-                    "request", lost, lost + Math.round(ended * mean("requests.answered")));
-        }
         String selected = SelectedMeasure.clientsOf(quantity.name());
         FailureCount reads = failures(true, selected);
         FailureCount writes = failures(false, selected);
         Measure measure = quantity.measure();
-        return measure == null ? reads.orWorse(writes) : measure.concerning(reads, writes);
+        return failures.getOrDefault(
+                RunMarks.TOTAL,
+                measure == null ? reads.orWorse(writes) : measure.concerning(reads, writes));
     }
 
     public FailureCount failures(boolean reads, String ofClients) {

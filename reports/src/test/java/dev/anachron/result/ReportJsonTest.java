@@ -79,15 +79,30 @@ class ReportJsonTest {
                 .satisfies(again -> assertThat(bytes(files)).containsAllEntriesOf(again));
     }
 
+    /** Format 4 may have every key of format 5. */
     @ParameterizedTest
-    @CsvSource({"anachron run a, FILE", "anachron run a --set seed=2, COMMAND"})
-    void theCommandOfAnOldPageShowsWhetherItChangedTheScenario(
-            String command, PageView.Origin origin) {
-        String old = "{'scenario':'a','seed':'1','version':'0','command':'" + command + "'}";
-        assertThat(ReportJson.MAPPER
-                        .readValue(old.replace('\'', '"'), PageView.Imprint.class)
-                        .origin())
-                .isEqualTo(origin);
+    @MethodSource("reports")
+    void theMigrationKeepsAWholePage(Report report) throws Exception {
+        PageView page = PageView.of(report);
+        String text = PageDataWriter.content(page, "").text();
+        assertThat(text).startsWith("{\"format\":5,");
+        assertThat(read(text.replaceFirst("5", "4"), of(page))).isEqualTo(page);
+    }
+
+    @Test
+    void format5GetsNoDefaults() {
+        PageView page = PageView.of(Example.report("base"));
+        String text = PageDataWriter.content(page, "").text().replace(",\"origin\":\"FILE\"", "");
+        assertThatThrownBy(() -> read(text, of(page))).hasMessageContaining("is damaged");
+    }
+
+    @Test
+    void aTableWhoseMarksAreTooFewIsDamaged() {
+        PageView page = PageView.of(Example.report("base", "lease"));
+        String text = PageDataWriter.content(page, "")
+                .text()
+                .replaceAll("\"kinds\":\\[[^]]*]", "\"kinds\":[]");
+        assertThatThrownBy(() -> read(text, of(page))).hasMessageContaining("is damaged");
     }
 
     @Test
@@ -121,8 +136,9 @@ class ReportJsonTest {
                 "nothing               |                             | report.json: is not of format 4",
                 "another format        | {'format':1,'page':{}}      | report.json: is not of format 4",
                 "no page               | {'format':4}                | report.json: is not of format 4",
-                "an empty page         | {'format':4,'page':{}}      | report.json:1:21: is damaged",
-                "something else        | {'format':4,'page':{'a':1}} | report.json:1:26: is damaged",
+                "an empty page         | {'format':5,'page':{}}      | report.json:1:21: is damaged",
+                "something else        | {'format':5,'page':{'a':1}} | report.json:1:26: is damaged",
+                "empty in format 4     | {'format':4,'page':{}}      | report.json: is damaged",
                 "no JSON               | <html>                      | report.json:1:1: is damaged",
                 "cut short             | {'format':4,'page':{'       | report.json:1:22: is damaged",
                 "only a null           | {'format':4,'page':null}    | report.json: holds no page",

@@ -48,8 +48,8 @@ class TallyTest {
                 List.of(),
                 new TreeMap<>(),
                 List.of(),
-                RunMarks.NONE,
-                TableNumbers.NONE);
+                new RunMarks(List.of(), new TreeMap<>()),
+                new TableNumbers(List.of(), new TreeMap<>(), List.of(), violated));
     }
 
     @Test

@@ -12,6 +12,7 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -127,7 +128,12 @@ class OneOfEachTest {
                 Collections.nCopies(8, "longest outage"),
                 Collections.nCopies(3, Collections.nCopies(8, "at least 4.1 s")),
                 1,
-                Table.Marks.NONE);
+                new Table.Marks(
+                        Stream.concat(
+                                        Stream.of(Table.Kind.WORDS),
+                                        Collections.nCopies(7, Table.Kind.NUMBER).stream())
+                                .toList(),
+                        Collections.nCopies(3, List.of())));
         StringOutput html = new StringOutput();
         JteruntableGenerated.render(
                 new OwaspHtmlTemplateOutput(html),

@@ -8,13 +8,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** The files that earlier releases wrote. They are packed, which keeps them unchanged. */
-final class Archives {
+public final class Archives {
     static final Path ALL = Path.of("src/test/resources/dev/anachron/compat");
 
     private Archives() {}
 
     /** Unpacks an archive of a version into a new subfolder, and returns that. */
-    static Path unpacked(String version, String name, Path folder) throws IOException {
+    public static Path unpacked(String version, String name, Path folder) throws IOException {
         Path into = Files.createTempDirectory(folder, name);
         try (ZipFile zip =
                 new ZipFile(ALL.resolve(version).resolve(name + ".zip").toFile())) {

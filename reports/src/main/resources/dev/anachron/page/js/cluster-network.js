@@ -82,9 +82,6 @@ export class ClusterNetwork {
  */
 function nameOf(film, row) {
   const { messages, operations } = film;
-  if (messages.answer === undefined) {
-    return film.shortText(row); // a film of an earlier release
-  }
   const operation = film.operationOf(row);
   if (operation !== NONE && film.parties[messages.from[row]].client) {
     return film.word(operations.call[operation]);

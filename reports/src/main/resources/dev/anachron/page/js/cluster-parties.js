@@ -180,8 +180,7 @@ export class ClusterParties {
       return call + ' …';
     }
     if (outcome !== 'ok') {
-      // Films of earlier releases do not say whether a node refused.
-      return operations.failure ? film.word(operations.failure[row]) : outcome === 'fail' ? 'failed' : 'no result';
+      return film.word(operations.failure[row]);
     }
     const result = film.word(operations.result[row]);
     if (operations.kind[row] === Access.READ) {

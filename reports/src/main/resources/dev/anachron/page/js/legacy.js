@@ -1,4 +1,5 @@
-// Old results have films with fewer columns. This is the only script that derives data from a film's texts.
+// Adds the columns that a film in a report.json of format 4 may lack.
+// This is the only script that derives data from a film's texts.
 import { Access, Mark, NONE } from './codes.js';
 
 const CHANGES = new Map([['down', 'CRASHED'], ['refuses to start', 'REFUSED'], ['paused', 'PAUSED']]);
@@ -24,17 +25,36 @@ function meaning(name) {
       : /^match /.test(name) ? { kind: 'MATCH', label: name.slice(6) } : { kind: 'NONE', label: '' };
 }
 
+/** The result of a successful operation, for each message that arrives at its client as it ends. */
+function answers({ messages, operations, words }, done) {
+  const results = new Map();
+  let invoked = 0;
+  operations.returned.forEach((duration, row) => {
+    invoked += operations.invoked[row];
+    if (words[operations.outcome[row]] === 'ok') {
+      results.set(`${operations.client[row]} ${invoked + duration}`, operations.result[row] === NONE ? done : operations.result[row]);
+    }
+  });
+  let sent = 0;
+  return messages.ended.map((duration, row) => {
+    sent += messages.sent[row];
+    return results.get(`${messages.to[row]} ${sent + duration}`) ?? NONE;
+  });
+}
+
 /** A film's data with all that the other scripts need. */
 export function upgradedFilm(data) {
-  if (data.operations.stale === undefined) {
-    data.operations.stale = data.operations.mark.map((mark, row) => Number(mark === Mark.OLD && data.operations.kind[row] === Access.READ));
-  }
+  const { words, operations } = data;
+  const text = word => word === NONE ? '' : words[word];
+  const number = said => said === '' ? NONE : words.push(said) - 1;
+
+  operations.stale = operations.stale ?? operations.mark.map((mark, row) => Number(mark === Mark.OLD && operations.kind[row] === Access.READ));
+  operations.failure = operations.failure
+    ?? operations.outcome.map(word => text(word) === 'ok' ? NONE : number(text(word) === 'fail' ? 'failed' : 'no result'));
+  data.messages.answer = data.messages.answer ?? answers(data, number('done'));
   if (data.events.stops !== undefined) {
     return data;
   }
-  const words = data.words;
-  const text = word => word === NONE ? '' : words[word];
-  const number = said => said === '' ? NONE : words.push(said) - 1;
 
   data.interior.states.slice().forEach(steps => {
     steps.meaning = meaning(steps.name);
@@ -58,7 +78,6 @@ export function upgradedFilm(data) {
     }
   });
 
-  const operations = data.operations;
   operations.brief = operations.call.map(call => number(text(call).replace(/^(\S+) .*?=(\S+).*$/, '$1 $2').replace(/^read .*$/, 'value?')));
   operations.argument = operations.call.map(call => number((/=(\S*)/.exec(text(call)) || ['', ''])[1]));
   operations.many = operations.kind.map((kind, row) => Number(/^[[{]/.test(text(kind === Access.CHANGE ? operations.argument[row] : operations.result[row]))));

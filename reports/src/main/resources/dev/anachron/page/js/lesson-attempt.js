@@ -80,7 +80,7 @@ export class LessonAttempt {
   answer(number, place) {
     this.own.set(number, place);
     const { first } = lessonOf(this.name);
-    // A score without its answers is from an earlier release, and is final.
+    // A score that was stored without its answers is final.
     const open = this.score() === '' || Object.keys(first).length > 0;
     if (open && place !== NO_CHOICE && !(this.key(number) in first)) {
       const { choices, answer } = this.steps[number];

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.page.Badge;
-import dev.anachron.page.Distinction;
 import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Saying;
@@ -106,9 +105,8 @@ class TextbookClaimsTest {
                 "",
                 badge,
                 List.of(),
-                VariantHeadline.NONE,
+                new VariantHeadline("", "", "", ""),
                 TransactionCost.NONE,
-                Distinction.NONE,
-                VendorDepartures.NONE));
+                new VendorDepartures(List.of())));
     }
 }

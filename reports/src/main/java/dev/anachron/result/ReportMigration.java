@@ -1,0 +1,102 @@
+package dev.anachron.result;
+
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Turns the page of a {@code report.json} of format 4 into one of format 5. */
+final class ReportMigration {
+    static final int FORMAT = 4;
+
+    /** The values that format 4 may lack. The item of an array describes every item of the stored array. */
+    private static final String DEFAULTS = """
+            {"subject": {"name": "", "words": ""}, "pictured": {"anchor": ""},
+             "sides": {"when": "", "sides": [], "rows": []},
+             "table": {"parts": [], "notes": [], "common": {"lines": []}},
+             "pictures": [{"figure": $figure}], "setUpLines": {"all": [$line]},
+             "overview": {"title": "", "setUp": $line, "note": "", "columns": [{"figures": [$figure]}], "first": false},
+             "slides": {"all": [{"aim": "HOLDS", "slide": {"setUp": $line, "ofPicture": {"line": $line}}}]},
+             "variants": [{
+               "row": {"mark": {"value": "", "what": "", "but": "", "style": ""},
+                       "transactions": {"mean": "", "aborts": ""}, "departures": {"sentences": []}},
+               "why": {"steps": [$step]}, "turns": [$step], "charts": [{"figure": $figure}],
+               "glance": $picture, "script": {"picture": $picture}, "lesson": {"questions": []}}]}
+            """.replace("$figure", """
+            {"heading": {"note": {"text": ""}}}""")
+            .replace("$line", """
+            {"variant": "", "values": [{"topic": "OTHER"}], "differing": [{"topic": "OTHER"}]}""")
+            .replace("$step", """
+            {"caption": {"text": ""}, "parties": {"names": []}}""")
+            .replace("$picture", """
+            {"wide": "", "narrow": "", "bare": "", "captions": [], "kind": "UNKNOWN",
+             "drawing": {"classes": {"kind": "Classes", "names": ""}, "width": 0, "height": 0,
+                         "title": "", "description": "", "marks": [], "texts": [], "omitted": []}}""");
+
+    private ReportMigration() {}
+
+    /** Changes the page in place. Damaged parts stay as they are, so that the reader refuses them. */
+    static void apply(ObjectNode page) {
+        fill(page, JsonTree.of(DEFAULTS));
+        if (page.get("imprint") instanceof ObjectNode imprint && !imprint.has("origin")) {
+            boolean changed = imprint.path("command").asString("").contains(" --set ");
+            imprint.put("origin", changed ? "COMMAND" : "FILE");
+        }
+        if (!page.has("reply")) {
+            ObjectNode reply = page.putObject("reply").put("word", "").put("more", "");
+            reply.putArray("parts").addObject().put("role", "").set("text", page.get("answer"));
+        }
+        for (JsonNode part : page.path("table").path("parts")) {
+            if (part instanceof ObjectNode table) {
+                markColumns(table);
+            }
+        }
+        for (JsonNode variant : page.path("variants")) {
+            if (variant.get("row") instanceof ObjectNode row) {
+                moveDistinctionToStory(row);
+            }
+        }
+    }
+
+    private static void fill(JsonNode stored, JsonNode defaults) {
+        if (stored instanceof ObjectNode object && defaults.isObject()) {
+            defaults.forEachEntry((key, value) -> {
+                object.putIfAbsent(
+                        key,
+                        value.isArray()
+                                ? object.arrayNode()
+                                : value.isObject() ? object.objectNode() : value);
+                fill(object.get(key), value);
+            });
+        } else if (stored.isArray()) {
+            stored.forEach(item -> fill(item, defaults.path(0)));
+        }
+    }
+
+    /** Without marks, the leading columns hold words and no cell shows harm. A minor number is a number. */
+    private static void markColumns(ObjectNode table) {
+        ArrayNode kinds = table.arrayNode();
+        for (int column = 0; column < table.path("headings").size(); column++) {
+            String usual = column < table.path("texts").asInt(0) ? "WORDS" : "NUMBER";
+            String kind = table.at("/marks/kinds/" + column).asString(usual);
+            kinds.add(kind.equals("MINOR_NUMBER") ? "NUMBER" : kind);
+        }
+        ArrayNode harm = table.withArray("/marks/harm");
+        while (harm.size() < table.path("rows").size()) {
+            harm.addArray();
+        }
+        table.withObject("/marks").set("kinds", kinds);
+    }
+
+    /** Format 4 may describe a variant's changes in phrases. */
+    private static void moveDistinctionToStory(ObjectNode row) {
+        String phrases = row.at("/distinction/phrases")
+                .valueStream()
+                .map(JsonNode::asString)
+                .collect(Collectors.joining(", "));
+        if (!phrases.isEmpty()) {
+            row.put("story", (row.path("story").asString("") + " With " + phrases + ".").strip());
+        }
+        row.remove("distinction");
+    }
+}

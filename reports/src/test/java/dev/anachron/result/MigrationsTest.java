@@ -1,0 +1,81 @@
+package dev.anachron.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.check.FailureCount;
+import dev.anachron.sweep.Cell;
+import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.RunLine;
+import dev.anachron.sweep.Tally;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The single steps from {@code report.json} of format 4, and from lines of a sweep that lack fields. */
+class MigrationsTest {
+    @ParameterizedTest
+    @CsvSource({"anachron run a, FILE", "anachron run a --set seed=2, COMMAND"})
+    void theCommandShowsWhetherItChangedTheScenario(String command, String origin) {
+        assertThat(page("{'imprint':{'command':'" + command + "'}}")
+                        .at("/imprint/origin")
+                        .asString())
+                .isEqualTo(origin);
+    }
+
+    @Test
+    void theAnswerBecomesTheReply() {
+        assertThat(page("{'answer':'It held.'}").get("reply"))
+                .isEqualTo(json("{'word':'','more':'','parts':[{'text':'It held.','role':''}]}"));
+    }
+
+    @Test
+    void aDistinctionEndsTheStory() {
+        JsonNode row =
+                page("{'variants':[{'row':{'story':'Safe.','distinction':{'phrases':['leases','5 nodes']}}}]}")
+                        .at("/variants/0/row");
+        assertThat(row.path("story").asString()).isEqualTo("Safe. With leases, 5 nodes.");
+        assertThat(row.has("distinction")).isFalse();
+    }
+
+    @Test
+    void everyTableGetsMarksOfToday() {
+        String table = "'headings':['a','b'],'rows':[['x','1']],'texts':1";
+        JsonNode parts = page("{'table':{'parts':[{" + table + "},{" + table
+                        + ",'marks':{'kinds':['WORDS','MINOR_NUMBER'],'harm':[[1]]}}]}}")
+                .at("/table/parts");
+        assertThat(parts.at("/0/marks"))
+                .isEqualTo(json("{'kinds':['WORDS','NUMBER'],'harm':[[]]}"));
+        assertThat(parts.at("/1/marks"))
+                .isEqualTo(json("{'kinds':['WORDS','NUMBER'],'harm':[[1]]}"));
+    }
+
+    @Test
+    void aLineGetsItsFailuresAndItsMainViolations() {
+        RunLine run = SweepJson.run(
+                ("{'variant':'base','sets':[],'seed':1,'ended':'ran','traceHash':'a','events':9,"
+                                + "'vacuous':false,'violated':['linearizable','regular','safe'],'undecided':[],'unmet':[],'replay':'',"
+                                + "'measures':{'requests.answered':7,'requests.refused':2,'requests.timed-out':1}}")
+                        .replace('\'', '"'));
+        Tally tally = new Tally(new Cell("base", List.of(), List.of()));
+        tally.add(run);
+        assertThat(tally.failures(Quantity.of("latency.read.p99")))
+                .isEqualTo(new FailureCount("request", 3, 10));
+        assertThat(tally.mainlyBroken()).containsKey("linearizable").hasSizeLessThan(3);
+        assertThat(SweepJson.run(SweepJson.line(run)))
+                .as("merge writes the line again")
+                .isEqualTo(run);
+    }
+
+    private static JsonNode page(String text) {
+        ObjectNode page = (ObjectNode) json(text);
+        ReportMigration.apply(page);
+        return page;
+    }
+
+    private static JsonNode json(String text) {
+        return JsonTree.of(text.replace('\'', '"'));
+    }
+}
