@@ -7,11 +7,7 @@
 /** @typedef {{fromNanos: number, toNanos: number, firstEvent: number, events: number}} */
 var FilmWindow;
 
-/**
- * Films of earlier releases lack all that may be undefined.
- *
- * @typedef {{name: string, client: boolean, shard: (string|undefined), region: (string|undefined)}}
- */
+/** @typedef {{name: string, client: boolean, shard: string, region: string}} */
 var FilmParty;
 
 /**
@@ -93,10 +89,10 @@ var FilmTimeouts;
  * @typedef {{states: !Array<!FilmSteps>, logs: !Array<{party: number, at: !Array<number>, slot: !Array<number>,
  *   term: !Array<number>, entry: !Array<number>}>, marks: !Array<!FilmSteps>, holdings: !Array<!FilmHolding>,
  *   entries: {text: !Array<number>, id: !Array<number>, brief: !Array<number>},
- *   versions: {text: !Array<number>, times: (!Array<number>|undefined), position: !Array<number>,
+ *   versions: {text: !Array<number>, times: !Array<number>, position: !Array<number>,
  *     epoch: !Array<number>, count: !Array<number>},
  *   leases: !Array<!FilmLease>, clocks: !Array<!FilmClock>, grips: !Array<!FilmGrip>,
- *   timeouts: (!Array<!FilmTimeouts>|undefined)}}
+ *   timeouts: !Array<!FilmTimeouts>}}
  */
 var FilmInterior;
 
@@ -136,7 +132,7 @@ FilmData.prototype.tenures;
 FilmData.prototype.story;
 /** @type {!Array<!FilmMoment>} */
 FilmData.prototype.moments;
-/** @type {!Array<!FilmLogged>|undefined} Films of earlier releases lack it. */
+/** @type {!Array<!FilmLogged>} */
 FilmData.prototype.log;
 /** @type {{scenario: string, command: string, sets: !Array<string>, changes: !Array<string>}} */
 FilmData.prototype.again;

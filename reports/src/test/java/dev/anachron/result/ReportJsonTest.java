@@ -97,12 +97,18 @@ class ReportJsonTest {
     }
 
     @Test
-    void aTableWhoseMarksAreTooFewIsDamaged() {
-        PageView page = PageView.of(Example.report("base", "lease"));
-        String text = PageDataWriter.content(page, "")
+    void aTableWhoseMarksAreTooFewIsDamaged() throws Exception {
+        PageView page = PageView.of(Example.report("base"));
+        String parts = "\"table\":{\"parts\":[";
+        String table =
+                "{'headings':['a'],'rows':[['b']],'texts':0,'marks':{'kinds':['WORDS'],'harm':[[]]}},";
+        String whole = PageDataWriter.content(page, "")
                 .text()
-                .replaceAll("\"kinds\":\\[[^]]*]", "\"kinds\":[]");
-        assertThatThrownBy(() -> read(text, of(page))).hasMessageContaining("is damaged");
+                .replace(parts, parts + table.replace('\'', '"'))
+                .replace("}},]", "}}]");
+        assertThat(read(whole, of(page)).table().parts()).isNotEmpty();
+        String damaged = whole.replace("[\"WORDS\"]", "[]");
+        assertThatThrownBy(() -> read(damaged, of(page))).hasMessageContaining("is damaged");
     }
 
     @Test

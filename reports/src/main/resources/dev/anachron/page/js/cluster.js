@@ -131,7 +131,7 @@ class ClusterView {
       const { nodes, film: { parties } } = this;
       const network = new ClusterNetwork(grips);
       const sharded = parties.some(party => party.shard);
-      const groups = parties.map(party => (sharded ? party.shard : party.region) || '');
+      const groups = parties.map(party => sharded ? party.shard : party.region);
       const sides = network.sides(nodes, clients);
       // In a lesson, nodes always stand where its first partition needs them.
       const parted = this.stage.plain && sides.length === 1 && this.film.faults

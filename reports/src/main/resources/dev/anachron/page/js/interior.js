@@ -60,11 +60,11 @@ class Interior {
     this.leases = film.parties.map(() => []);
     this.clocks = new Map();
     this.grips = data.grips;
-    this.timeouts = new Map((data.timeouts || []).map(steps => [steps.party, Object.assign({}, steps, { at: summed(steps.at) })]));
+    this.timeouts = new Map(data.timeouts.map(steps => [steps.party, Object.assign({}, steps, { at: summed(steps.at) })]));
     /** Where versions stand beside each other, none of them need be the newer one. */
     this.inOrder = data.versions.count.every(count => count === 1);
     this.versions = new Map(data.versions.text.map((word, row) => [word, { text: film.word(word), position: data.versions.position[row], epoch: data.versions.epoch[row],
-        count: data.versions.count[row], times: data.versions.times ? film.word(data.versions.times[row]) : '' }]));
+        count: data.versions.count[row], times: film.word(data.versions.times[row]) }]));
     this.labels = new Map(data.entries.text.map((word, row) => [word, { id: film.word(data.entries.id[row]), brief: film.word(data.entries.brief[row]) }]));
     data.states.forEach(steps => {
       this.fields[steps.party].push(

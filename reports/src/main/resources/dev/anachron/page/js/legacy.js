@@ -52,10 +52,20 @@ export function upgradedFilm(data) {
   operations.failure = operations.failure
     ?? operations.outcome.map(word => text(word) === 'ok' ? NONE : number(text(word) === 'fail' ? 'failed' : 'no result'));
   data.messages.answer = data.messages.answer ?? answers(data, number('done'));
-  if (data.events.stops !== undefined) {
-    return data;
+  data.log = data.log ?? [];
+  data.interior.timeouts = data.interior.timeouts ?? [];
+  data.parties = data.parties.map(party => ({ shard: '', region: '', ...party }));
+  if (data.events.stops === undefined) {
+    deriveFromTexts(data, text, number);
   }
+  const { versions } = data.interior;
+  versions.times = versions.times ?? versions.text.map(() => NONE);
+  return data;
+}
 
+/** Adds the columns of a film that has only texts for its states, calls, entries and versions. */
+function deriveFromTexts(data, text, number) {
+  const { operations } = data;
   data.interior.states.slice().forEach(steps => {
     steps.meaning = meaning(steps.name);
     if (steps.name === 'process') {
@@ -100,5 +110,4 @@ export function upgradedFilm(data) {
     epoch: newest.map(version => version[1] || 0),
     count: versions.map(word => text(word).split(' ').length)
   };
-  return data;
 }

@@ -5,15 +5,7 @@ import { Stage } from './stage.js';
 const BEFORE = 10;
 const AFTER = 5;
 
-/**
- * @param {!Film} film
- * @return {!Array<!FilmLogged>}
- */
-function lines(film) {
-  return film.log || [];
-}
-
-export function hasNoLog(film) { return lines(film).length === 0; }
+export function hasNoLog(film) { return film.log.length === 0; }
 
 /**
  * @param {!HTMLElement} box
@@ -26,7 +18,7 @@ export function logView(box, film, stage) {
   table.className = 'transcript log';
   box.appendChild(table);
   const body = table.appendChild(document.createElement('tbody'));
-  const all = lines(film);
+  const all = film.log;
   const times = all.map(line => line.atNanos);
   let drawn = '';
 
