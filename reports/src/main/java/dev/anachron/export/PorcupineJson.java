@@ -6,6 +6,7 @@ import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.result.Content;
 
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class PorcupineJson {
             instants.add(operation.invokedNanos());
             instants.add(operation.latestEffectNanos());
         }
-        for (Run.FaultReport fault : run.faults()) {
+        for (FaultReport fault : run.faults()) {
             instants.add(fault.atNanos());
             instants.add(fault.untilNanos());
         }
@@ -64,7 +65,7 @@ final class PorcupineJson {
         }
         JsonArray annotations = node.putArray("Annotations");
         List<Long> lines = new ArrayList<>();
-        for (Run.FaultReport fault : run.faults()) {
+        for (FaultReport fault : run.faults()) {
             annotation(fault, line(fault, lines), annotations.addObject());
         }
         return node;
@@ -96,7 +97,7 @@ final class PorcupineJson {
      *
      * @param until the end of the last fault in each line
      */
-    private static int line(Run.FaultReport fault, List<Long> until) {
+    private static int line(FaultReport fault, List<Long> until) {
         int line = 0;
         while (line < until.size() && until.get(line) >= fault.atNanos()) {
             line++;
@@ -108,7 +109,7 @@ final class PorcupineJson {
         return line;
     }
 
-    private void annotation(Run.FaultReport fault, int line, JsonObject node) {
+    private void annotation(FaultReport fault, int line, JsonObject node) {
         node.put("ClientId", 0);
         node.put("Tag", line == 0 ? "faults" : "faults " + (line + 1));
         interval(fault.atNanos(), fault.untilNanos(), node);

@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.FaultEffects;
 import dev.anachron.report.Texts;
 
@@ -30,7 +31,7 @@ public record FaultView(
                 .toList();
     }
 
-    private static FaultView of(Run run, Run.FaultReport fault, SortedMap<String, Long> effects) {
+    private static FaultView of(Run run, FaultReport fault, SortedMap<String, Long> effects) {
         SortedMap<String, Long> meanwhile = new TreeMap<>(effects);
         meanwhile.keySet().removeAll(fault.effects().keySet());
         return new FaultView(
@@ -42,7 +43,7 @@ public record FaultView(
                 words(meanwhile));
     }
 
-    static String until(Run run, Run.FaultReport fault, String healed) {
+    static String until(Run run, FaultReport fault, String healed) {
         if (fault.untilNanos() == fault.atNanos()) {
             return "at once";
         }

@@ -9,9 +9,9 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.story.HistoryDiagram;
 import dev.anachron.picture.view.summary.SummaryPicture;
@@ -71,7 +71,7 @@ public final class HistoryView {
                 Subject.NONE,
                 reply,
                 SidesView.NONE,
-                new SubjectSelector.Choice(ANCHOR));
+                new PicturedVariant(ANCHOR));
     }
 
     private VariantView section() {

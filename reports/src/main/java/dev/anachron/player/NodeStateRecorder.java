@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.player.Film.Window;
 import dev.anachron.player.NodeStates.Grip;
 import dev.anachron.trace.Clocks;
@@ -125,11 +125,11 @@ final class NodeStateRecorder {
         return rows;
     }
 
-    private Grip grip(int fault, List<Run.Gripped> links) {
+    private Grip grip(int fault, List<FaultReport.Gripped> links) {
         Column from = new Column();
         Column to = new Column();
         Column cut = new Column();
-        for (Run.Gripped link : links) {
+        for (FaultReport.Gripped link : links) {
             from.add(place.applyAsInt(link.from()));
             to.add(place.applyAsInt(link.to()));
             cut.add(link.cut() ? 1 : 0);

@@ -1,6 +1,6 @@
 package dev.anachron.report;
 
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

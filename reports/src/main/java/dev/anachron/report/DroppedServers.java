@@ -3,7 +3,7 @@ package dev.anachron.report;
 import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Settings;

@@ -2,8 +2,8 @@ package dev.anachron.report;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.RoleSpan;
 

@@ -1,10 +1,10 @@
 package dev.anachron.report;
 
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.Trigger;
 import dev.anachron.fault.membership.Transfer;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.trace.ClusterTimeline;

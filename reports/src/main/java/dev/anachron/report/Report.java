@@ -31,32 +31,6 @@ public record Report(
         variants = summary.applyTo(variants);
     }
 
-    /** A report whose command changes nothing. */
-    public Report(
-            Scenario scenario,
-            long seed,
-            String version,
-            String command,
-            String commandOfAll,
-            List<Judged> variants) {
-        this(
-                scenario,
-                seed,
-                version,
-                command,
-                commandOfAll,
-                variants,
-                List.of(),
-                List.of(),
-                RunSummary.of(scenario, variants));
-    }
-
-    /** A report whose command selects no variants. */
-    public Report(
-            Scenario scenario, long seed, String version, String command, List<Judged> variants) {
-        this(scenario, seed, version, command, command, variants);
-    }
-
     /** This report, for a command that makes these changes. */
     public Report withSets(List<String> changes) {
         return new Report(

@@ -4,9 +4,9 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.AvailableShare;
-import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.engine.Run.Gripped;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.FaultReport.Gripped;
 
 import java.util.ArrayList;
 import java.util.Comparator;

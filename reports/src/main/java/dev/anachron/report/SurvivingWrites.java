@@ -3,8 +3,8 @@ package dev.anachron.report;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.lost.Losses;
-import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 
@@ -83,7 +83,7 @@ final class SurvivingWrites {
     }
 
     private Stream<Crash> crashes(List<FaultType> types) {
-        List<Run.FaultReport> faults = judged.run().faults();
+        List<FaultReport> faults = judged.run().faults();
         return faults.stream()
                 .filter(fault -> types.contains(fault.type()))
                 .flatMap(fault ->

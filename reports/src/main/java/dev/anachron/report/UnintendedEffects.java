@@ -2,8 +2,8 @@ package dev.anachron.report;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.ConsistencyLevel;
@@ -33,12 +33,12 @@ final class UnintendedEffects {
     }
 
     private static Optional<String> restartOfRunningNode(Judged judged) {
-        List<Run.FaultReport> faults =
+        List<FaultReport> faults =
                 judged.variant().drawn().isNothing() ? judged.run().faults() : List.of();
-        List<Run.FaultReport> crashes = faults.stream()
+        List<FaultReport> crashes = faults.stream()
                 .filter(one -> one.type() == FaultType.CRASH || one.type() == FaultType.POWER_CUT)
                 .toList();
-        for (Run.FaultReport restart :
+        for (FaultReport restart :
                 faults.stream().filter(one -> one.type() == FaultType.RESTART).toList()) {
             List<NodeId> stayDown =
                     down(crashes, restart.atNanos(), judged.run().simulatedNanos());
@@ -56,8 +56,7 @@ final class UnintendedEffects {
     }
 
     /** The nodes that were down for this whole time. */
-    private static List<NodeId> down(
-            List<Run.FaultReport> crashes, long fromNanos, long untilNanos) {
+    private static List<NodeId> down(List<FaultReport> crashes, long fromNanos, long untilNanos) {
         return crashes.stream()
                 .filter(one -> one.atNanos() <= fromNanos && one.untilNanos() >= untilNanos)
                 .flatMap(one -> one.parties().stream())

@@ -7,11 +7,11 @@ import dev.anachron.answer.VariantHeadline;
 import dev.anachron.page.Distinction;
 import dev.anachron.page.Lesson;
 import dev.anachron.page.PageView;
+import dev.anachron.page.PicturedVariant;
 import dev.anachron.page.Reply;
 import dev.anachron.page.SidesView;
 import dev.anachron.page.Slides;
 import dev.anachron.page.Subject;
-import dev.anachron.page.SubjectSelector;
 import dev.anachron.page.TransactionCost;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.Caption;
@@ -63,7 +63,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(Lesson.class, Lesson.NONE),
             Map.entry(Caption.class, Caption.NONE),
             Map.entry(Parties.class, Parties.NONE),
-            Map.entry(SubjectSelector.Choice.class, SubjectSelector.Choice.NONE),
+            Map.entry(PicturedVariant.class, PicturedVariant.NONE),
             Map.entry(SidesView.class, SidesView.NONE),
             Map.entry(PageView.Origin.class, PageView.Origin.UNKNOWN));
 

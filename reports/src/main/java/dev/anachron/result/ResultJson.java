@@ -16,6 +16,8 @@ import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Blame;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.FaultEffects;
@@ -389,7 +391,7 @@ public final class ResultJson {
     }
 
     private static JsonObject messages(Judged judged) {
-        Run.Messages messages = judged.run().messages();
+        MessageCounts messages = judged.run().messages();
         JsonObject node = new JsonObject();
         node.put("sent", messages.sent());
         node.put("delivered", messages.delivered());
@@ -404,7 +406,7 @@ public final class ResultJson {
         JsonArray node = new JsonArray();
         List<SortedMap<String, Long>> all = FaultEffects.of(run);
         for (int i = 0; i < all.size(); i++) {
-            Run.FaultReport fault = run.faults().get(i);
+            FaultReport fault = run.faults().get(i);
             JsonObject one = node.addObject();
             one.put("at", Digits.millis(fault.atNanos()));
             one.put("until", Digits.millis(fault.untilNanos()));

@@ -8,6 +8,7 @@ import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.report.Report;
+import dev.anachron.report.Reports;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
@@ -68,7 +69,7 @@ class ReplyTest {
     @Test
     void whatDidNotRunIsNotSpokenOf() {
         Report report = SampleReport.report();
-        Report alone = new Report(
+        Report alone = Reports.of(
                 report.scenario(), 7, "", "", List.of(report.variants().get(1)));
         assertThat(reply(alone, CAUSE, REMEDY).text()).startsWith("No read was stale.");
     }
@@ -109,7 +110,7 @@ class ReplyTest {
                 .limit(report.variants().size())
                 .map(i -> i == place ? judged : report.variants().get(i))
                 .toList();
-        return new Report(report.scenario(), 7, "", "", variants);
+        return Reports.of(report.scenario(), 7, "", "", variants);
     }
 
     private static Reply reply(Report report, Sentence... answer) {
@@ -121,8 +122,8 @@ class ReplyTest {
                 written.tags(),
                 written.seed(),
                 written.variants(),
-                new Told(List.of(answer), "", List.of()));
-        Report spoken = new Report(told, 7, "", "", report.variants());
+                new Told(List.of(answer), "", List.of(), List.of(), List.of(), List.of()));
+        Report spoken = Reports.of(told, 7, "", "", report.variants());
         return Reply.of(Answer.of(spoken));
     }
 }

@@ -168,7 +168,18 @@ class ReportPageTest {
         Drawn drawn =
                 new Drawn(List.of(new Drawn.Value("nodes", "7")), List.of("{ at: 1s, pause: n1 }"));
         Scenario.Variant variant = new Scenario.Variant(
-                plain.name(), "", List.of(), plain.setup(), List.of(), List.of(), drawn);
+                plain.name(),
+                "",
+                List.of(),
+                plain.setup(),
+                List.of(),
+                List.of(),
+                drawn,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         Judged judged = new Judged(variant, busy.run(), List.of(), List.of(), List.of());
         assertThat(ReportPage.html(SampleRuns.report(judged)))
                 .contains("<dt>nodes</dt><dd>7</dd>", "  - { at: 1s, pause: n1 }");

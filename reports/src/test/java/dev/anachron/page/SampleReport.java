@@ -19,14 +19,18 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.network.Topology;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Reports;
 import dev.anachron.report.SampleFaults;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Told;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Settings;
@@ -78,8 +82,9 @@ final class SampleReport {
                         + "answering. Look at what c1 reads between 2 s and 6 s.",
                 List.of("raft"),
                 7,
-                VARIANTS.stream().map(Judged::variant).toList());
-        return new Report(
+                VARIANTS.stream().map(Judged::variant).toList(),
+                Told.NOTHING);
+        return Reports.of(
                 scenario, 7, "0.1.0", "./anachron run dethroned-leader --seed 7", VARIANTS);
     }
 
@@ -91,13 +96,20 @@ final class SampleReport {
                 0,
                 new History(List.of()),
                 new Trace(List.of(), "0".repeat(64)),
-                new Run.Messages(0, 0, 0),
+                new MessageCounts(0, 0, 0),
                 List.of(),
                 new TreeMap<>());
         Judged judged = new Judged(
                 variant("base", List.of(), List.of()), run, List.of(), List.of(), List.of());
-        return new Report(
-                new Scenario("empty", question, "", List.of(), 1, List.of(judged.variant())),
+        return Reports.of(
+                new Scenario(
+                        "empty",
+                        question,
+                        "",
+                        List.of(),
+                        1,
+                        List.of(judged.variant()),
+                        Told.NOTHING),
                 1,
                 "0.1.0",
                 "./anachron run empty",
@@ -120,15 +132,15 @@ final class SampleReport {
                 18231,
                 new History(operations),
                 tape.trace(name),
-                new Run.Messages(9120, 8411, 709),
+                new MessageCounts(9120, 8411, 709),
                 List.of(
-                        new Run.FaultReport(
+                        new FaultReport(
                                 CUT,
                                 HEALED,
                                 "partition n1 c1 | n2 n3 c2",
                                 List.of(N1, C1, N2, N3, C2),
                                 new TreeMap<>(Map.of("messagesDropped", 709L))),
-                        new Run.FaultReport(
+                        new FaultReport(
                                 SimTime.seconds(7),
                                 SimTime.millis(7900),
                                 "pause n2",

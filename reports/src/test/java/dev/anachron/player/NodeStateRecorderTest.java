@@ -11,6 +11,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.player.Film.Window;
 import dev.anachron.player.NodeStates.Holding;
 import dev.anachron.player.NodeStates.Lease;
@@ -49,7 +50,7 @@ class NodeStateRecorderTest {
                 events.size(),
                 new History(List.of()),
                 new Trace(events, ""),
-                new Run.Messages(0, 0, 0),
+                new MessageCounts(0, 0, 0),
                 List.of(),
                 new TreeMap<>(),
                 states);
@@ -271,7 +272,7 @@ class NodeStateRecorderTest {
 
     private static States.Leased leased(long atMillis, long untilMillis, boolean byWallClock) {
         NodeState.Lease lease =
-                new NodeState.Lease("lease", SimTime.millis(untilMillis), byWallClock);
+                new NodeState.Lease("lease", SimTime.millis(untilMillis), byWallClock, false);
         return new States.Leased(SimTime.millis(atMillis), N1, "lease", lease);
     }
 

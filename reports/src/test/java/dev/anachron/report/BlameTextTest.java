@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Blame.Suspect;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.FaultType;
@@ -116,7 +116,9 @@ class BlameTextTest {
                             List.of(),
                             0,
                             0,
-                            FaultType.valueOf(type))));
+                            FaultType.valueOf(type),
+                            "a fault",
+                            List.of())));
         }
         return suspects;
     }

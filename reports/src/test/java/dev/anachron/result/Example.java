@@ -12,12 +12,16 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.network.Topology;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Reports;
 import dev.anachron.report.SampleFaults;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Told;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -84,7 +88,7 @@ final class Example {
     }
 
     Run run() {
-        Run.FaultReport fault = new Run.FaultReport(
+        FaultReport fault = new FaultReport(
                 SimTime.micros(2_500),
                 SimTime.millis(6),
                 "partition n1 | n2 n3",
@@ -96,7 +100,7 @@ final class Example {
                 42,
                 new History(operations),
                 new Trace(trace, "7".repeat(64)),
-                new Run.Messages(10, 8, 2),
+                new MessageCounts(10, 8, 2),
                 List.of(fault),
                 new TreeMap<>());
     }
@@ -116,8 +120,9 @@ final class Example {
                 "",
                 List.of(),
                 7,
-                judged.stream().map(Judged::variant).toList());
-        return new Report(scenario, 7, "0.1.0", "anachron run dethroned-leader", judged);
+                judged.stream().map(Judged::variant).toList(),
+                Told.NOTHING);
+        return Reports.of(scenario, 7, "0.1.0", "anachron run dethroned-leader", judged);
     }
 
     private static Judged judged(String name, Run run) {

@@ -26,7 +26,11 @@ class HistoryFilesTest {
                 .operation(4, new Command.Read("x"), Outcome.OK, Value.of(3))
                 .operation(6, new Command.Read("x"), Outcome.FAIL, Value.NIL)
                 .operation(8, new Command.Add("x", 2), Outcome.OK, Value.of(5))
-                .operation(10, new Command.CompareAndSet("x", 5, 6), Outcome.OK, Value.of(false))
+                .operation(
+                        10,
+                        new Command.CompareAndSet("x", Value.of(5), Value.of(6)),
+                        Outcome.OK,
+                        Value.of(false))
                 .open(12, new Command.Write("x", 9));
         assertThat(jepsens(example)).isEqualTo("""
                         {:index 0, :time 1000000, :process 3, :type :invoke, :f :write, :value 3}
@@ -161,7 +165,8 @@ class HistoryFilesTest {
                         ":type :ok, :f :cas, :value [nil 3]",
                         ":type :ok, :f :write, :value nil",
                         ":type :fail, :f :dequeue, :value nil, :error :empty");
-        Example set = new Example().operation(1, new Command.Insert("x", 3), Outcome.OK, Value.NIL);
+        Example set = new Example()
+                .operation(1, new Command.Insert("x", Value.of(3)), Outcome.OK, Value.NIL);
         assertThat(HistoryEdn.of(set.run()).text()).contains(":type :ok, :f :add, :value 3");
         Example counter = new Example()
                 .operation(1, new Command.Read("x"), Outcome.OK, Value.NIL)

@@ -284,13 +284,13 @@ final class RandomEvents {
             case 0 -> new Command.Read(word());
             case 1 -> new Command.Write(word(), number());
             case 2 -> new Command.Add(word(), number(), random.nextBoolean());
-            case 3 -> new Command.CompareAndSet(word(), number(), number());
+            case 3 -> new Command.CompareAndSet(word(), Value.of(number()), Value.of(number()));
             case 4 -> new Command.Write(word(), number(), number());
             case 5 -> new Command.Acquire(word());
             case 6 -> new Command.Delete(word());
-            case 7 -> new Command.Insert(word(), number());
+            case 7 -> new Command.Insert(word(), Value.of(number()));
             case 9 -> new Command.PutIfAbsent(word(), number());
-            case 8 -> new Command.Remove(word(), number());
+            case 8 -> new Command.Remove(word(), Value.of(number()));
             case 10 -> new Command.Append(word(), value());
             case 11 -> new Command.Enqueue(word(), value());
             case 12 -> new Command.Dequeue(word());

@@ -1,8 +1,8 @@
 package dev.anachron.histories;
 
 import dev.anachron.check.lost.NothingLost;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.History;
+import dev.anachron.observation.FaultReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

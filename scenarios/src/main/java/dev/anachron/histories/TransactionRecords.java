@@ -1,7 +1,7 @@
 package dev.anachron.histories;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;

@@ -25,15 +25,6 @@ public record Loaded(
         SortedMap<String, String> variantYamls,
         SortedMap<String, String> drawnYamls,
         List<String> notices) {
-    /** A scenario without notices. */
-    public Loaded(
-            Scenario scenario,
-            String resolvedYaml,
-            SortedMap<String, String> variantYamls,
-            SortedMap<String, String> drawnYamls) {
-        this(scenario, resolvedYaml, variantYamls, drawnYamls, List.of());
-    }
-
     public Loaded {
         notices = List.copyOf(notices);
         variantYamls = Collections.unmodifiableSortedMap(new TreeMap<>(variantYamls));

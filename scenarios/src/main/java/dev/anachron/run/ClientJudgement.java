@@ -19,11 +19,12 @@ import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.histories.KnownOrder;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.network.Topology;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
@@ -145,7 +146,7 @@ public final class ClientJudgement {
                 0,
                 sent,
                 Trace.NONE,
-                new Run.Messages(0, 0, 0),
+                new MessageCounts(0, 0, 0),
                 faults,
                 new TreeMap<>());
         return new Judged(

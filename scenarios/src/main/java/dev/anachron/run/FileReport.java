@@ -7,7 +7,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.txn.Transactions;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.ReadHistory;
@@ -15,6 +14,7 @@ import dev.anachron.histories.TransactionRecords;
 import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -242,6 +242,7 @@ public final class FileReport {
                 fault.number(),
                 fault.planned(),
                 fault.type(),
-                fault.label());
+                fault.label(),
+                List.of());
     }
 }

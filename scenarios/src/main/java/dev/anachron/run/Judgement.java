@@ -75,11 +75,8 @@ public final class Judgement {
     /** The names of all measures, computed once, since this takes as long as many measures do. */
     private final List<Measured> names;
 
-    public Judgement(List<Checker> checkers, List<Measure> measures) {
-        this(unused -> checkers, measures);
-    }
-
-    private Judgement(Function<Simulated, List<Checker>> checkers, List<Measure> measures) {
+    /** @param checkers chooses the checkers for a run */
+    public Judgement(Function<Simulated, List<Checker>> checkers, List<Measure> measures) {
         this.checkers = checkers;
         this.measures = measures;
         this.names = measures.stream().map(Judgement::named).toList();

@@ -2,9 +2,9 @@ package dev.anachron.audit;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Causes;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;

@@ -18,6 +18,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
+import dev.anachron.run.Reports;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import java.io.IOException;
@@ -191,7 +192,7 @@ class AimedSlidesTest {
                 .get(0);
         long at = SimTime.seconds(150);
         assertThat(HighlightSelector.shown(judged, 1).contain(at)).isFalse();
-        Report report = Runs.shown(new Report(scenario, 1, "", "", List.of(judged)));
+        Report report = Runs.shown(Reports.of(scenario, 1, "", "", List.of(judged)));
         Run whole = SecondLook.watched(judged.run(), judged.variant().setup(), nanos -> true);
         assertThat(StatesAtMoment.of(report.main().run(), List.of(at)))
                 .isEqualTo(StatesAtMoment.of(whole, List.of(at)));
@@ -210,7 +211,7 @@ class AimedSlidesTest {
         Judged judged = Judgement.check(Runs.simulate(
                         scenario, (setup, seed) -> Simulation.of(setup, seed).run(), Progress.NONE))
                 .get(0);
-        Run run = Runs.shown(new Report(scenario, 1, "", "", List.of(judged)))
+        Run run = Runs.shown(Reports.of(scenario, 1, "", "", List.of(judged)))
                 .main()
                 .run();
         Run whole = SecondLook.watched(judged.run(), judged.variant().setup(), nanos -> true);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program of the guide "Test in Java" prints the number that the guide states. */
+/** The programs that run a scenario from Java print what the manual states. */
 @Tag("slow")
 class JavaGuideTest {
     @Test
@@ -29,6 +29,34 @@ class JavaGuideTest {
 
         assertThat(ran.code()).as(ran.err()).isZero();
         assertThat(guide).contains("prints `" + ran.out().strip() + "`");
+    }
+
+    /** It needs Python. */
+    @Test
+    @Tag("long")
+    void theExampleCountsTheMessagesOfAProgram(@TempDir Path folder) throws Exception {
+        Path examples = Path.of("../docs/examples");
+        String program = Files.readString(examples.resolve("Messages.java"));
+        assertThat(program).contains("duration: 20s");
+        Files.writeString(
+                folder.resolve("Messages.java"),
+                program.replace("duration: 20s", "duration: 20ms"));
+        Files.copy(examples.resolve("store.py"), folder.resolve("store.py"));
+
+        Ran ran = Java.current()
+                .run(
+                        folder,
+                        Map.of(),
+                        List.of(
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "Messages.java",
+                                "store.py"));
+
+        assertThat(ran.code()).as(ran.err()).isZero();
+        assertThat(ran.out().lines())
+                .hasSize(5)
+                .allMatch(line -> line.matches("[1-9]\\d* messages per second"));
     }
 
     private static String block(String page, String language) {

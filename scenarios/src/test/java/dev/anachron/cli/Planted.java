@@ -9,6 +9,7 @@ import dev.anachron.load.Source;
 import dev.anachron.run.replay.FreshRun;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Told;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
@@ -65,7 +66,11 @@ public record Planted(Mistake mistake) implements Protocol {
         Source source = new Source("planted.yaml", SCENARIO.formatted(mistake));
         Loaded loaded = ScenarioLoader.load(source, Overrides.NONE);
         return new Loaded(
-                load(source), loaded.resolvedYaml(), loaded.variantYamls(), new TreeMap<>());
+                load(source),
+                loaded.resolvedYaml(),
+                loaded.variantYamls(),
+                new TreeMap<>(),
+                List.of());
     }
 
     private static Scenario load(Source source) throws InvalidScenarioException {
@@ -79,7 +84,8 @@ public record Planted(Mistake mistake) implements Protocol {
                 plain.seed(),
                 plain.variants().stream()
                         .map(variant -> running(protocol, variant))
-                        .toList());
+                        .toList(),
+                Told.NOTHING);
     }
 
     private static Scenario.Variant running(Protocol protocol, Scenario.Variant variant) {

@@ -1,2 +1,2 @@
-/** What people made with earlier versions keeps working. */
+/** The results, sweeps and tests that people stored still open. */
 package dev.anachron.compat;

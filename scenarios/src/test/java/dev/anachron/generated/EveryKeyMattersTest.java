@@ -6,6 +6,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.generated.Document.Entry;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.SetupValue;
 import dev.anachron.scenario.SetupValue.Rank;
@@ -166,7 +167,7 @@ class EveryKeyMattersTest {
         return entry.path().get(0).equals("faults")
                 && run.faults().stream()
                         .filter(fault -> entry.path().get(1).equals(fault.planned()))
-                        .noneMatch(Run.FaultReport::hadEffect);
+                        .noneMatch(FaultReport::hadEffect);
     }
 
     /** A key with the code that has to honour it: {@code raft: cluster.settings.lease}. */

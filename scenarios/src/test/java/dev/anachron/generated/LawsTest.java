@@ -11,6 +11,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
@@ -142,7 +143,7 @@ class LawsTest {
         }
     }
 
-    private static boolean touches(Run.FaultReport fault) {
+    private static boolean touches(FaultReport fault) {
         return switch (fault.type()) {
             // An instruction is a message, which the leader handles even if it declines.
             case TRANSFER, MEMBERSHIP, REMOVAL -> true;

@@ -10,6 +10,7 @@ import dev.anachron.base.Phrase;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.base.VersionVector;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.invariant.StateMachineSafety;
@@ -185,7 +186,14 @@ class HostedNodeTest {
 
     private static Request request(String client, Command command) {
         return new Request(
-                new NodeId(client), 1, 1, command, ConsistencyLevel.STRONG, Version.NONE);
+                new NodeId(client),
+                1,
+                1,
+                command,
+                ConsistencyLevel.STRONG,
+                Version.NONE,
+                VersionVector.NONE,
+                null);
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.anachron.house;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -23,9 +22,6 @@ import dev.anachron.base.MemberList;
 import dev.anachron.base.OralMessage;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
-import dev.anachron.engine.Observer;
-import dev.anachron.engine.Run;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
@@ -48,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"
-                    + " step engine explain");
+                    + " step observation engine explain");
     private static final String[] REPORTS =
             packages("codec report picture player answer page store result export sweep");
     private static final String[] SCENARIOS = packages(
@@ -97,7 +93,8 @@ class WallsTest {
                 "explain,  base history trace spi check",
                 "scenario, base spi network client workload fault",
                 "step,     base spi fault trace scenario",
-                "engine,   base spi network storage client workload fault history trace scenario step",
+                "observation, base spi fault history trace",
+                "engine,   base spi network storage client workload fault history trace scenario step observation",
             })
     void aFloorSeesOnlyWhatIsBelow(String floor, @Nullable String seen) {
         List<String> allowed = new ArrayList<>(GROUND);
@@ -179,7 +176,6 @@ class WallsTest {
                 .check(HOUSE.that(resideInAnyPackage(SCENARIOS)));
     }
 
-    /** The public API keeps three types in {@code engine} that count as below its parts. */
     @Test
     void aPartOfTheEngineSeesOnlyThoseBeforeIt() {
         String allowed = "";
@@ -189,14 +185,10 @@ class WallsTest {
             assertNoDependency(
                     resideInAnyPackage(packages("engine." + part)),
                     resideInAnyPackage(packages("engine"))
-                            .and(not(resideInAnyPackage(packages(allowed))))
-                            .and(not(nameMatching(
-                                    ".*engine\\.(Run|Observer|SimulationException)\\b.*"))));
+                            .and(not(resideInAnyPackage(packages(allowed)))));
         }
         assertNoDependency(
-                belongToAnyOf(Run.class, Observer.class, SimulationException.class)
-                        .or(not(resideInAnyPackage(packages("engine")))),
-                resideInAnyPackage(packages(allowed)));
+                not(resideInAnyPackage(packages("engine"))), resideInAnyPackage(packages(allowed)));
     }
 
     @Test

@@ -28,6 +28,18 @@ class AnachronTest {
     }
 
     @Test
+    void aPausedLeaderAnswersOldValues() {
+        Anachron.cluster("raft", 3)
+                .set("reads", "local")
+                .clients(4, "register", "50/s")
+                .at("1s")
+                .lasting("1s")
+                .pause("leader")
+                .seeds(1, 50)
+                .assertBreaks("linearizable");
+    }
+
+    @Test
     void theRightOnePasses() {
         pair("false").assertHolds("durability");
     }

@@ -44,7 +44,8 @@ class ToldTest {
             "Is the answer old?",
             List.of("Yes", "No"),
             "Yes",
-            "Nobody asked the others.");
+            "Nobody asked the others.",
+            Question.DECISIVE);
 
     @Test
     void blanksAndQuestionsAreRead() throws Exception {
@@ -68,14 +69,21 @@ class ToldTest {
                                 "Who leads?",
                                 List.of("n1", "n2"),
                                 "n2",
-                                "n1 is down."));
+                                "n1 is down.",
+                                Question.DECISIVE));
     }
 
     /** Else the scenario in a result would name variants that it does not have. */
     @Test
     void whatSpeaksOfOtherVariantsIsLeftOut() throws Exception {
         assertThat(told("local", "log"))
-                .isEqualTo(new Told(List.of(FIRST), "stale-reads", List.of(OWN)));
+                .isEqualTo(new Told(
+                        List.of(FIRST),
+                        "stale-reads",
+                        List.of(OWN),
+                        List.of(),
+                        List.of(),
+                        List.of()));
     }
 
     private static Told told(String... variants) throws Exception {

@@ -7,7 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
@@ -95,7 +95,8 @@ public final class Rewording {
                 old.number(),
                 old.planned(),
                 old.type(),
-                words(old.label()));
+                words(old.label()),
+                List.of());
     }
 
     /** Other words for roles, and other names for a protocol's own fields. */

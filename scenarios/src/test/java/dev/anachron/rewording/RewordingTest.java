@@ -14,6 +14,7 @@ import dev.anachron.page.VariantView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Reports;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import java.util.LinkedHashMap;
@@ -109,7 +110,7 @@ class RewordingTest {
 
     /** The drawings of a run's page without their texts, by name. */
     private static Map<String, String> shapes(Scenario scenario, Judged judged) {
-        Report report = new Report(scenario, scenario.seed(), "", "", List.of(judged));
+        Report report = Reports.of(scenario, scenario.seed(), "", "", List.of(judged));
         VariantView view = PageView.of(report, film -> "").variants().get(0);
         Map<String, String> drawings = new LinkedHashMap<>();
         drawings.put("wide", view.glance().wide());

@@ -64,7 +64,7 @@ class ClientJudgementTest {
         boolean open = words[3].equals("?");
         Command command = switch (words[0]) {
             case "write" -> new Command.Write("x", number);
-            case "insert" -> new Command.Insert("x", number);
+            case "insert" -> new Command.Insert("x", Value.of(number));
             case "add" -> new Command.Add("x", number, false);
             default -> new Command.Read("x");
         };

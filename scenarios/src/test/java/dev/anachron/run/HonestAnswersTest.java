@@ -184,6 +184,6 @@ class HonestAnswersTest {
     private static Report report(Source source, Overrides overrides) throws Exception {
         Scenario scenario = ScenarioLoader.load(source, overrides).scenario();
         List<Simulated> runs = Runs.simulate(scenario, Simulation::run, Progress.NONE);
-        return new Report(scenario, scenario.seed(), "", "", Judgement.check(runs));
+        return Reports.of(scenario, scenario.seed(), "", "", Judgement.check(runs));
     }
 }

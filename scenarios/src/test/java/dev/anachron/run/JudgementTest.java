@@ -12,8 +12,8 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
 import dev.anachron.run.Judgement.Outcome;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
@@ -23,6 +23,7 @@ import dev.anachron.scenario.Expectation.Relation;
 import dev.anachron.scenario.Expectation.Violated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.scenario.Told;
 import dev.anachron.trace.Trace;
 import java.util.Arrays;
 import java.util.List;
@@ -100,8 +101,9 @@ class JudgementTest {
                 .map(name -> new Expectation(name, HOLDS, name))
                 .toArray(Expectation[]::new);
         Judged judged = judge(expectations);
-        Scenario scenario = new Scenario("s", "?", "", List.of(), 1, List.of(judged.variant()));
-        assertThat(Judgement.outcome(new Report(scenario, 1, "0", "", List.of(judged))))
+        Scenario scenario =
+                new Scenario("s", "?", "", List.of(), 1, List.of(judged.variant()), Told.NOTHING);
+        assertThat(Judgement.outcome(Reports.of(scenario, 1, "0", "", List.of(judged))))
                 .isEqualTo(outcome);
     }
 
@@ -120,11 +122,11 @@ class JudgementTest {
                 0,
                 new History(List.of()),
                 trace,
-                new Run.Messages(0, 0, 0),
+                new MessageCounts(0, 0, 0),
                 List.of(),
                 new TreeMap<>());
         Judgement judgement = new Judgement(
-                List.of(
+                unused -> List.of(
                         new Says("kept", Verdict.valid("")),
                         new Says("broken", Verdict.invalid("", List.of())),
                         new Says("open", Verdict.unknown(""))),

@@ -122,7 +122,9 @@ class ManySeedsTest {
         List<String> subjects =
                 variant.expectations().stream().map(Expectation::subject).toList();
         Judgement judgement = new Judgement(
-                Checkers.ALL.stream().filter(c -> subjects.contains(c.name())).toList(),
+                unused -> Checkers.ALL.stream()
+                        .filter(c -> subjects.contains(c.name()))
+                        .toList(),
                 Measures.ALL.stream().filter(m -> subjects.contains(m.name())).toList());
         Map<Expectation, SortedMap<Long, String>> unmet = new LinkedHashMap<>();
         variant.expectations().forEach(expectation -> unmet.put(expectation, new TreeMap<>()));

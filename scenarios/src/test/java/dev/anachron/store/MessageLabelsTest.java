@@ -7,6 +7,7 @@ import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
+import dev.anachron.base.VersionVector;
 import dev.anachron.engine.Simulation;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.load.InvalidScenarioException;
@@ -94,7 +95,9 @@ class MessageLabelsTest {
                 1,
                 new Command.Read("x"),
                 ConsistencyLevel.STRONG,
-                Version.NONE);
+                Version.NONE,
+                VersionVector.NONE,
+                null);
         assertThat(MessageLabels.of(read))
                 .isEqualTo(MessageLabels.of(read.attempt(2)))
                 .isEqualTo("read x");

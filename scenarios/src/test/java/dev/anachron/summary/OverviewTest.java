@@ -30,6 +30,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
+import dev.anachron.run.Reports;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import java.nio.file.Path;
@@ -314,7 +315,7 @@ class OverviewTest {
         Scenario scenario = ScenarioLoader.load(
                         source, new Overrides(List.of(sets), null, List.of()))
                 .scenario();
-        return new Report(
+        return Reports.of(
                 scenario,
                 1,
                 "",

@@ -13,6 +13,7 @@ import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
+import dev.anachron.run.Reports;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
 import java.nio.file.Files;
@@ -214,7 +215,7 @@ class SetUpLineTest {
     private static Report report(String yaml) throws Exception {
         Scenario scenario =
                 ScenarioLoader.load(new Source("test", yaml), Overrides.NONE).scenario();
-        return new Report(
+        return Reports.of(
                 scenario,
                 1,
                 "",

@@ -244,10 +244,6 @@ public sealed interface Command extends Described
 
     /** Replaces the value if it is {@code expected}, and answers whether it did. */
     record CompareAndSet(String key, Value expected, Value value) implements Command {
-        public CompareAndSet(String key, long expected, long value) {
-            this(key, Value.of(expected), Value.of(value));
-        }
-
         @Override
         public boolean conditional() {
             return true;
@@ -409,10 +405,6 @@ public sealed interface Command extends Described
 
     /** Adds an item to a set. A missing set is an empty one. */
     record Insert(String key, Value item) implements Command {
-        public Insert(String key, long item) {
-            this(key, Value.of(item));
-        }
-
         @Override
         public Value appliedTo(Value before) {
             return Value.Items.of(before).with(item);
@@ -446,10 +438,6 @@ public sealed interface Command extends Described
 
     /** Removes an item from a set, if it is there. */
     record Remove(String key, Value item) implements Command {
-        public Remove(String key, long item) {
-            this(key, Value.of(item));
-        }
-
         @Override
         public Value appliedTo(Value before) {
             return Value.Items.of(before).without(item);

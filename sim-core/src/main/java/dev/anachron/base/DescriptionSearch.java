@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@code AppendEntries term=3 […]}, or for a key. So code can read a message without knowing its
  * protocol.
  */
-public sealed class DescriptionSearch extends StructureVisitor permits Search {
+public final class DescriptionSearch extends SimpleDescriptionVisitor {
     private final String name;
     private final LongPredicate wanted;
     private final String key;
@@ -22,7 +22,7 @@ public sealed class DescriptionSearch extends StructureVisitor permits Search {
     private Predicate<Version> sought = version -> false;
     private @Nullable Predicate<Value> held;
 
-    DescriptionSearch(String name, LongPredicate wanted, String key) {
+    private DescriptionSearch(String name, LongPredicate wanted, String key) {
         this.name = name;
         this.wanted = wanted;
         this.key = key;

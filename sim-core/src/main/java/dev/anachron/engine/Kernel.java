@@ -17,6 +17,8 @@ import dev.anachron.engine.recording.HistoryRecorder;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.engine.transport.Transport;
 import dev.anachron.history.History.Circumstances;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.Observer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.NodeException;
@@ -182,7 +184,7 @@ final class Kernel implements ProcessContext.Supervisor {
                         .toList(),
                 run.faults().stream()
                         .filter(one -> !one.hadEffect())
-                        .map(Run.FaultReport::number)
+                        .map(FaultReport::number)
                         .collect(Collectors.toCollection(TreeSet::new)),
                 List.copyOf(recorder.prefixHashes));
         Trace ended = run.trace().with(aftermath);

@@ -5,6 +5,7 @@ import dev.anachron.engine.process.SimProcess;
 import dev.anachron.engine.process.Timers;
 import dev.anachron.engine.transport.MessagesInFlight;
 import dev.anachron.network.Envelope;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.Trace;
@@ -33,8 +34,7 @@ public record RunSoFar(
      *
      * @param held the message that it has intercepted; null for none
      */
-    public record ActiveFault(
-            Run.FaultReport report, @Nullable Envelope held) {}
+    public record ActiveFault(FaultReport report, @Nullable Envelope held) {}
 
     /** Simulates all events up to and including this instant. */
     public static RunSoFar of(Setup setup, long seed, long atNanos, LongConsumer overseer) {

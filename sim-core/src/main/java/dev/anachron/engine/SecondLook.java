@@ -4,6 +4,7 @@ import dev.anachron.base.BinarySearch;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.cluster.Watch;
 import dev.anachron.engine.recording.Recorder;
+import dev.anachron.observation.Observer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.InsightEvents;

@@ -9,6 +9,7 @@ import dev.anachron.network.Link;
 import dev.anachron.network.LinkRule;
 import dev.anachron.network.Network;
 import dev.anachron.network.Topology;
+import dev.anachron.observation.Observer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.Trace;

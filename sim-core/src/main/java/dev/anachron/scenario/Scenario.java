@@ -27,17 +27,6 @@ public record Scenario(
         variants = List.copyOf(variants);
     }
 
-    /** A scenario whose answer is derived from its runs. */
-    public Scenario(
-            String name,
-            String question,
-            String story,
-            List<String> tags,
-            long seed,
-            List<Variant> variants) {
-        this(name, question, story, tags, seed, variants, Told.NOTHING);
-    }
-
     /**
      * A number from the literature.
      *
@@ -78,110 +67,6 @@ public record Scenario(
             List<String> omissions,
             List<Difference> differences,
             List<SetupValue> values) {
-        /** A variant that no file describes. */
-        public Variant(
-                String name,
-                String story,
-                List<String> changes,
-                Setup setup,
-                List<Expectation> expectations,
-                List<Published> published,
-                Drawn drawn,
-                List<Caption> captions,
-                List<String> departures,
-                List<String> omissions,
-                List<Difference> differences) {
-            this(
-                    name,
-                    story,
-                    changes,
-                    setup,
-                    expectations,
-                    published,
-                    drawn,
-                    captions,
-                    departures,
-                    omissions,
-                    differences,
-                    List.of());
-        }
-
-        /** A variant without differences that depend on the run. */
-        public Variant(
-                String name,
-                String story,
-                List<String> changes,
-                Setup setup,
-                List<Expectation> expectations,
-                List<Published> published,
-                Drawn drawn,
-                List<Caption> captions,
-                List<String> departures,
-                List<String> omissions) {
-            this(
-                    name,
-                    story,
-                    changes,
-                    setup,
-                    expectations,
-                    published,
-                    drawn,
-                    captions,
-                    departures,
-                    omissions,
-                    List.of(),
-                    List.of());
-        }
-
-        /** A variant that uses nothing which its profile leaves out. */
-        public Variant(
-                String name,
-                String story,
-                List<String> changes,
-                Setup setup,
-                List<Expectation> expectations,
-                List<Published> published,
-                Drawn drawn,
-                List<Caption> captions,
-                List<String> departures) {
-            this(
-                    name,
-                    story,
-                    changes,
-                    setup,
-                    expectations,
-                    published,
-                    drawn,
-                    captions,
-                    departures,
-                    List.of());
-        }
-
-        /** A variant without the profile of a system. */
-        public Variant(
-                String name,
-                String story,
-                List<String> changes,
-                Setup setup,
-                List<Expectation> expectations,
-                List<Published> published,
-                Drawn drawn,
-                List<Caption> captions) {
-            this(name, story, changes, setup, expectations, published, drawn, captions, List.of());
-        }
-
-        /** A variant without notes. */
-        public Variant(
-                String name,
-                String story,
-                List<String> changes,
-                Setup setup,
-                List<Expectation> expectations,
-                List<Published> published,
-                Drawn drawn) {
-            this(name, story, changes, setup, expectations, published, drawn, List.of());
-        }
-
         /** A variant without published numbers and random choices. */
         public Variant(
                 String name,
@@ -189,7 +74,19 @@ public record Scenario(
                 List<String> changes,
                 Setup setup,
                 List<Expectation> expectations) {
-            this(name, story, changes, setup, expectations, List.of(), Drawn.NOTHING);
+            this(
+                    name,
+                    story,
+                    changes,
+                    setup,
+                    expectations,
+                    List.of(),
+                    Drawn.NOTHING,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of());
         }
 
         public Variant {

@@ -25,7 +25,8 @@ public record Told(
         List<String> unanswered,
         List<AimedSlide> slides,
         SortedMap<String, String> outdatedStories) {
-    public static final Told NOTHING = new Told(List.of(), "", List.of());
+    public static final Told NOTHING =
+            new Told(List.of(), "", List.of(), List.of(), List.of(), List.of());
 
     public Told {
         answer = List.copyOf(answer);
@@ -50,21 +51,6 @@ public record Told(
     /** These texts with the stories that changed variants had. */
     public Told withOutdated(SortedMap<String, String> stories) {
         return new Told(answer, about, questions, changed, unanswered, slides, stories);
-    }
-
-    /** The texts without slides. */
-    public Told(
-            List<Sentence> answer,
-            String about,
-            List<Question> questions,
-            List<String> changed,
-            List<String> unanswered) {
-        this(answer, about, questions, changed, unanswered, List.of());
-    }
-
-    /** The texts for a scenario as its author knew it. */
-    public Told(List<Sentence> answer, String about, List<Question> questions) {
-        this(answer, about, questions, List.of(), List.of());
     }
 
     /** The texts after some variants were changed, without the questions about these. */
@@ -94,17 +80,6 @@ public record Told(
             String right,
             String reason,
             long decidedNanos) {
-        /** A question whose answer the page finds in the run. */
-        public Question(
-                String variant,
-                long atNanos,
-                String ask,
-                List<String> choices,
-                String right,
-                String reason) {
-            this(variant, atNanos, ask, choices, right, reason, DECISIVE);
-        }
-
         /** The moment at which a promise breaks. */
         public static final long DECISIVE = -1;
 

@@ -86,18 +86,7 @@ public record NodeState(
      * @param byWallClock whether that is its wall clock and not its monotonic one
      * @param backing whether the node binds itself so that another one can rely on its own lease
      */
-    public record Lease(String name, long untilNanos, boolean byWallClock, boolean backing) {
-        /** One that is backing unless its name is like {@code lease}, {@code believes …} or {@code lock of c1}. */
-        public Lease(String name, long untilNanos, boolean byWallClock) {
-            this(
-                    name,
-                    untilNanos,
-                    byWallClock,
-                    !name.startsWith("lease")
-                            && !name.startsWith("believes")
-                            && !name.contains(" of "));
-        }
-    }
+    public record Lease(String name, long untilNanos, boolean byWallClock, boolean backing) {}
 
     /** Puts fields together. */
     public static final class Fields {

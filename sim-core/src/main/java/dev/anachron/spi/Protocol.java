@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * How a cluster is made. To run a node takes {@link #name()} and {@link #create}; each of the other methods has a
  * default and is overridden where a protocol differs from it.
  */
-@SuppressWarnings("deprecation") // the hooks of earlier releases still work
-public interface Protocol extends EarlierHooks {
+public interface Protocol {
     /** As scenarios write it, for example {@code raft}. */
     String name();
 
@@ -48,12 +47,23 @@ public interface Protocol extends EarlierHooks {
 
     /** The interface of such a cluster for clients. */
     default Service service(Deployment deployment) {
-        return EarlierHooks.service(this, deployment);
+        return Service.BY_LEADER;
     }
 
-    /** The parts of a scenario's demand that such a cluster cannot meet; empty for none. */
+    /**
+     * The parts of a scenario's demand that such a cluster cannot meet; empty for none. By default a cluster without a
+     * leader refuses conditions, since a node can only test one if it knows all commands before.
+     */
     default List<Objection> objections(Deployment deployment, Demand demand) {
-        return EarlierHooks.objections(this, deployment, demand);
+        if (demand instanceof Demand.Conditions) {
+            Service service = service(deployment);
+            if (service.leaderless() && !service.keepsLocks()) {
+                return List.of(
+                        new Objection("they need one order of all commands, which the protocol '"
+                                + name() + "' has not; expected for example protocol: raft"));
+            }
+        }
+        return List.of();
     }
 
     /** Why nodes with these two settings cannot read each other's messages and disks; empty if they can. */

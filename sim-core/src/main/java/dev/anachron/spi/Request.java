@@ -33,17 +33,6 @@ public record Request(
         VersionVector context,
         @Nullable NodeId router)
         implements Message {
-    /** A request of a client that has read no versions. */
-    public Request(
-            NodeId client,
-            long serial,
-            long attempt,
-            Command command,
-            ConsistencyLevel level,
-            Version atLeast) {
-        this(client, serial, attempt, command, level, atLeast, VersionVector.NONE, null);
-    }
-
     /** This request of a client that has read these versions of the object. */
     public Request seen(VersionVector versions) {
         return new Request(client, serial, attempt, command, level, atLeast, versions, router);

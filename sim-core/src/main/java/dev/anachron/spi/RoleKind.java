@@ -23,7 +23,7 @@ public enum RoleKind {
         return this == CANDIDATE || this == PRE_CANDIDATE || this == LOOKING || this == PROPOSER;
     }
 
-    /** For the released constructors that take only a word. Results of users' nodes depend on these rules, so they stay as they are. */
+    /** The kind for a node that names its role by a word alone, as users' protocols, programs and hosted libraries do. */
     static RoleKind of(String role) {
         return switch (role) {
             case "candidate" -> CANDIDATE;

@@ -63,56 +63,6 @@ public record Service(
     /** Every node takes writes. */
     public static final Service BY_ANY_NODE = by(Writers.ANY);
 
-    /** With the usual levels for reads at replicas. */
-    public Service(
-            Writers writers,
-            List<ConsistencyLevel> reads,
-            List<ConsistencyLevel> writes,
-            boolean heedsTokens,
-            boolean keepsLocks,
-            int answers,
-            Homes homes,
-            Leaders leaders) {
-        this(
-                writers,
-                reads,
-                writes,
-                heedsTokens,
-                keepsLocks,
-                answers,
-                homes,
-                leaders,
-                List.of(
-                        ConsistencyLevel.EVENTUAL,
-                        ConsistencyLevel.SESSION,
-                        ConsistencyLevel.BOUNDED,
-                        ConsistencyLevel.QUORUM));
-    }
-
-    /** Without dotted version vectors. */
-    public Service(
-            Writers writers,
-            List<ConsistencyLevel> reads,
-            List<ConsistencyLevel> writes,
-            boolean heedsTokens,
-            boolean keepsLocks,
-            int answers,
-            Homes homes,
-            Leaders leaders,
-            List<ConsistencyLevel> replicaReads) {
-        this(
-                writers,
-                reads,
-                writes,
-                heedsTokens,
-                keepsLocks,
-                answers,
-                homes,
-                leaders,
-                replicaReads,
-                false);
-    }
-
     public Service {
         replicaReads = List.copyOf(replicaReads);
         reads = List.copyOf(reads);
@@ -121,8 +71,22 @@ public record Service(
 
     private static Service by(Writers writers) {
         List<ConsistencyLevel> strong = List.of(ConsistencyLevel.STRONG);
+        List<ConsistencyLevel> atReplicas = List.of(
+                ConsistencyLevel.EVENTUAL,
+                ConsistencyLevel.SESSION,
+                ConsistencyLevel.BOUNDED,
+                ConsistencyLevel.QUORUM);
         return new Service(
-                writers, strong, strong, false, false, 1, command -> null, epoch -> null);
+                writers,
+                strong,
+                strong,
+                false,
+                false,
+                1,
+                command -> null,
+                epoch -> null,
+                atReplicas,
+                false);
     }
 
     /** This interface with a leader, to which every node forwards writes. */

@@ -23,10 +23,6 @@ public sealed interface SessionMessage extends Message {
             watches = List.copyOf(watches);
         }
 
-        public Connect(String session, Version seen, List<Watch> watches) {
-            this(session, seen, watches, 0);
-        }
-
         @Override
         public void describe(Description to) {
             to.word("Connect").value(session).put("seen", seen);
@@ -54,10 +50,6 @@ public sealed interface SessionMessage extends Message {
      * @param connection that of the {@link Connect} that it answers; 0 answers any
      */
     record Connected(String session, long timeoutNanos, long connection) implements SessionMessage {
-        public Connected(String session, long timeoutNanos) {
-            this(session, timeoutNanos, 0);
-        }
-
         @Override
         public void describe(Description to) {
             to.word("Connected").value(session).word("for").span(timeoutNanos);

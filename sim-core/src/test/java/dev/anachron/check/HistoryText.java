@@ -126,12 +126,12 @@ public final class HistoryText {
             case "enqueue" -> new Command.Enqueue(key, value(given));
             case "dequeue" -> new Command.Dequeue(key);
             case "delete" -> new Command.Delete(key);
-            case "insert" -> new Command.Insert(key, Long.parseLong(given));
-            case "remove" -> new Command.Remove(key, Long.parseLong(given));
+            case "insert" -> new Command.Insert(key, Value.of(Long.parseLong(given)));
+            case "remove" -> new Command.Remove(key, Value.of(Long.parseLong(given)));
             default -> {
                 String[] pair = given.split("/");
                 yield new Command.CompareAndSet(
-                        key, Long.parseLong(pair[0]), Long.parseLong(pair[1]));
+                        key, Value.of(Long.parseLong(pair[0])), Value.of(Long.parseLong(pair[1])));
             }
         };
     }

@@ -13,7 +13,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.spi.ConsistencyLevel;
-import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -166,7 +166,7 @@ class ShardsTest {
                 0,
                 c1,
                 new NodeId("n2"),
-                new Request(c1, 3, 1, read, ConsistencyLevel.EVENTUAL, atLeast)));
+                Requests.of(c1, 3, 1, read, ConsistencyLevel.EVENTUAL, atLeast)));
         Trace trace = new Trace(Events.of(events), "", TWO);
         Verdict verdict = checker("read-your-writes").judge(new Dossier(history, trace));
         assertThat(Stories.of(verdict, new Dossier(history, trace)).stream()

@@ -12,6 +12,7 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
 import dev.anachron.spi.Setting;
@@ -69,7 +70,7 @@ class RouterTest {
     private static Request asks(Command command, long serial, long attempt, Version atLeast) {
         ConsistencyLevel level =
                 command.readsOnly() ? ConsistencyLevel.EVENTUAL : ConsistencyLevel.STRONG;
-        return new Request(new NodeId("c1"), serial, attempt, command, level, atLeast);
+        return Requests.of(new NodeId("c1"), serial, attempt, command, level, atLeast);
     }
 
     private static Routed answers(Response response) {

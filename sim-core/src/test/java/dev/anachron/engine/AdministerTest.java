@@ -8,6 +8,7 @@ import dev.anachron.fault.Fault;
 import dev.anachron.fault.membership.Membership;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.fault.process.Crash;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.spi.Fact;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -115,7 +116,7 @@ class AdministerTest {
                 .fault(1500, -1, ADD_N4)
                 .fault(1600, -1, new Transfer(List.of("leader")));
         Run run = Simulation.run(setups.build(), 1);
-        assertThat(run.faults().stream().map(Run.FaultReport::hadEffect))
+        assertThat(run.faults().stream().map(FaultReport::hadEffect))
                 .containsExactly(true, false, false);
     }
 

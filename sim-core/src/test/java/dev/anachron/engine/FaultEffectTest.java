@@ -13,6 +13,7 @@ import dev.anachron.fault.process.Crash;
 import dev.anachron.fault.process.Pause;
 import dev.anachron.fault.process.Restart;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.spi.Fact;
 import dev.anachron.testing.Echo;
 import dev.anachron.testing.Setups;
@@ -274,7 +275,7 @@ class FaultEffectTest {
         Run run = run(echo().fault(50, -1, new Crash(List.of("n2")))
                 .fault(150, 50, new Pause(List.of("followers"), false, false)));
         assertThat(run.faults())
-                .extracting(Run.FaultReport::what)
+                .extracting(FaultReport::what)
                 .containsExactly("crash n2", "pause nobody");
         assertThat(run.faults().get(1).hadEffect()).isFalse();
     }

@@ -19,6 +19,7 @@ import dev.anachron.fault.link.LinkFault;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
 import dev.anachron.fault.link.Spare;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Response;
@@ -213,7 +214,7 @@ class LinkFaultEffectTest {
                 echo().fault(0, -1, delay).fault(0, -1, Loss.of(1, List.of("n1"), List.of("n2"))));
         assertThat(told(lost)).isEmpty();
         assertThat(lost.faults())
-                .extracting(Run.FaultReport::effects)
+                .extracting(FaultReport::effects)
                 .containsExactly(
                         new TreeMap<>(Map.of("messagesDelayed", 4L)),
                         new TreeMap<>(Map.of("messagesDropped", 4L)));

@@ -10,6 +10,7 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.loop.EventLoop;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Protocol;
 import dev.anachron.testing.Setups;

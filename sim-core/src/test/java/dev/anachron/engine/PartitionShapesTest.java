@@ -12,6 +12,7 @@ import dev.anachron.fault.partition.Shaped;
 import dev.anachron.fault.process.Crash;
 import dev.anachron.fault.process.Pause;
 import dev.anachron.network.Topology;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.testing.Chatter;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent;
@@ -63,8 +64,8 @@ class PartitionShapesTest {
         SortedMap<String, NavigableSet<String>> heard = new TreeMap<>();
         for (int to = 1; to <= nodes; to++) {
             for (int from = 1; from <= nodes; from++) {
-                Run.Gripped cut =
-                        new Run.Gripped(new NodeId("n" + from), new NodeId("n" + to), true);
+                FaultReport.Gripped cut =
+                        new FaultReport.Gripped(new NodeId("n" + from), new NodeId("n" + to), true);
                 if (!run.faults().get(0).links().contains(cut)) {
                     heard.computeIfAbsent("n" + to, n -> new TreeSet<>()).add("n" + from);
                 }
@@ -259,9 +260,8 @@ class PartitionShapesTest {
                 .extracting(fault ->
                         SimTime.span(fault.atNanos()) + ".." + SimTime.span(fault.untilNanos()))
                 .containsExactly("500ms..800ms", "800ms..1.1s", "1.1s..1.4s", "1.4s..1.5s");
-        assertThat(run.faults()).allMatch(Run.FaultReport::hadEffect);
-        assertThat(new TreeSet<>(
-                        run.faults().stream().map(Run.FaultReport::what).toList()))
+        assertThat(run.faults()).allMatch(FaultReport::hadEffect);
+        assertThat(new TreeSet<>(run.faults().stream().map(FaultReport::what).toList()))
                 .hasSizeGreaterThan(1);
         assertThat(run.trace().of(TraceEvent.FaultChanged.class)).hasSize(8);
         assertThat(run.trace().of(TraceEvent.Dropped.class))

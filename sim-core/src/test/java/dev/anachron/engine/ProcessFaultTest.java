@@ -12,6 +12,7 @@ import dev.anachron.fault.process.Restart;
 import dev.anachron.fault.process.RollingRestart;
 import dev.anachron.fault.process.Slow;
 import dev.anachron.fault.process.Timeout;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.testing.Echo;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent;
@@ -71,7 +72,7 @@ class ProcessFaultTest {
                         "3.500000s n3 restarted",
                         "5.000000s n1 crashed",
                         "5.500000s n1 restarted");
-        Run.FaultReport report = run.faults().get(0);
+        FaultReport report = run.faults().get(0);
         assertThat(report.what()).isEqualTo("rolling restart of n2 n3 n1 (500ms down, every 2s)");
         assertThat(report.untilNanos()).isEqualTo(SimTime.millis(5500));
         assertThat(report.effects()).containsEntry("crashes", 3L).containsEntry("restarts", 3L);

@@ -33,10 +33,4 @@ class NodeStateTest {
     void theMeaningOfAFieldFollowsFromItsName(String name, Meaning.Kind kind, String label) {
         assertThat(new NodeState.Field(name, "1").meaning()).isEqualTo(new Meaning(kind, label));
     }
-
-    @ParameterizedTest
-    @CsvSource({"lease, false", "lock of c1, false", "votes for nobody, true"})
-    void theNameOfALeaseShowsWhetherItBacksAnother(String name, boolean backing) {
-        assertThat(new NodeState.Lease(name, 1, false).backing()).isEqualTo(backing);
-    }
 }

@@ -1,8 +1,8 @@
 package dev.anachron.histories.event;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.histories.KnownOrder;
+import dev.anachron.observation.FaultReport;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

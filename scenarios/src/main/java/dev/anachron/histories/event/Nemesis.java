@@ -1,7 +1,7 @@
 package dev.anachron.histories.event;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
@@ -165,6 +165,8 @@ public final class Nemesis {
                 List.of(),
                 fault.number(),
                 fault.number(),
-                fault.type());
+                fault.type(),
+                fault.began().text(),
+                List.of());
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.histories.event;
 
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.histories.Function;
 import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.TimeUnit;
@@ -8,6 +7,7 @@ import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Processes.Client;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.text.MalformedException;
 import dev.anachron.text.Nearest;
 import java.util.ArrayList;

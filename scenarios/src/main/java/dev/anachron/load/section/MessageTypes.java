@@ -64,14 +64,11 @@ public final class MessageTypes {
      * The records of the protocol's sealed interfaces, in alphabetical order, since their order in
      * the class file depends on the compiler.
      */
-    @SuppressWarnings("deprecation") // protocols from earlier releases return a list of names
     public static List<String> ofNodes(Protocol protocol) {
-        return protocol.messages().isEmpty()
-                ? protocol.messageTypes()
-                : protocol.messages().stream()
-                        .flatMap(MessageTypes::records)
-                        .sorted()
-                        .toList();
+        return protocol.messages().stream()
+                .flatMap(MessageTypes::records)
+                .sorted()
+                .toList();
     }
 
     /** Those of all these variants. */

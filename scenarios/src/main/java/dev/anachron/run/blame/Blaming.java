@@ -2,7 +2,7 @@ package dev.anachron.run.blame;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Blame;
 import dev.anachron.report.Blame.Suspect;
 import dev.anachron.report.Judged;

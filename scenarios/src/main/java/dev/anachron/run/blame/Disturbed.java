@@ -1,7 +1,7 @@
 package dev.anachron.run.blame;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;

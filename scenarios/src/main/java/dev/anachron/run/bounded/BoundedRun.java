@@ -1,6 +1,6 @@
 package dev.anachron.run.bounded;
 
-import dev.anachron.engine.SimulationException;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.scenario.Setup;
 
 import java.util.Objects;

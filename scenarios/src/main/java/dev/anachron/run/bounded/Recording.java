@@ -1,9 +1,9 @@
 package dev.anachron.run.bounded;
 
-import dev.anachron.engine.Observer;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.Simulation;
+import dev.anachron.observation.Observer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
 

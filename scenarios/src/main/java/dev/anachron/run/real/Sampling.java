@@ -16,6 +16,7 @@ import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
@@ -174,7 +175,7 @@ final class Sampling {
                 > run.faults().stream()
                         .filter(one ->
                                 one.type() != FaultType.TIMEOUT && one.nobody().isEmpty())
-                        .map(Run.FaultReport::planned)
+                        .map(FaultReport::planned)
                         .distinct()
                         .count();
     }
@@ -225,7 +226,7 @@ final class Sampling {
     private LongStream faultsNanos() {
         return run.faults().stream()
                 .filter(fault -> fault.type() != FaultType.TIMEOUT)
-                .mapToLong(Run.FaultReport::atNanos);
+                .mapToLong(FaultReport::atNanos);
     }
 
     private double failoverMillis() {

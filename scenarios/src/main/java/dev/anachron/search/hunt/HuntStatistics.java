@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import dev.anachron.engine.Run;
 import dev.anachron.fault.disk.DiskFault;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Doubt;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
@@ -58,7 +59,7 @@ public final class HuntStatistics implements Serializable {
             tests += !promises.isEmpty() && hasWorked(run) ? 1 : 0;
             events += run.events();
             operations += run.history().operations().size();
-            for (Run.FaultReport fault : run.faults()) {
+            for (FaultReport fault : run.faults()) {
                 if (fault.hadEffect() && fault.planned() < experiment.faults().size()) {
                     faults.merge(
                             experiment.faults().get(fault.planned()).kind().text(), 1L, Long::sum);

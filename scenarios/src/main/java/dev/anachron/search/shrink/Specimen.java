@@ -2,12 +2,12 @@ package dev.anachron.search.shrink;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.NoExceptions;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;

@@ -2,9 +2,9 @@ package dev.anachron.teach.course;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
-import dev.anachron.engine.Run;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
@@ -93,7 +93,7 @@ record FailureCause(Judged judged) {
         } else if (leaders.isEmpty()) {
             return Optional.of("No leader was elected, or none noted its role.");
         }
-        for (Run.FaultReport fault : judged.run().faults()) {
+        for (FaultReport fault : judged.run().faults()) {
             List<RoleSpan> during = leaders.stream()
                     .filter(one -> one.overlapNanos(fault.atNanos() - 1, fault.untilNanos()) > 0)
                     .toList();
@@ -107,9 +107,9 @@ record FailureCause(Judged judged) {
         return Optional.empty();
     }
 
-    private boolean isCutOff(NodeId leader, Run.FaultReport fault) {
+    private boolean isCutOff(NodeId leader, FaultReport fault) {
         return judged.variant().setup().cluster().nodes().stream()
                 .allMatch(node -> node.equals(leader)
-                        || fault.links().contains(new Run.Gripped(leader, node, true)));
+                        || fault.links().contains(new FaultReport.Gripped(leader, node, true)));
     }
 }

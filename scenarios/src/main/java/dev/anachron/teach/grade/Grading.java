@@ -1,13 +1,13 @@
 package dev.anachron.teach.grade;
 
 import dev.anachron.engine.Simulation;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.course.Lab;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.Judged;

@@ -7,6 +7,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.yaml.Problem;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
@@ -109,7 +110,7 @@ record StudentsPart(List<String> protocols) {
                                         && actedAfterRestart(fault, run)));
     }
 
-    private static boolean actedAfterRestart(Run.FaultReport upgrade, Run run) {
+    private static boolean actedAfterRestart(FaultReport upgrade, Run run) {
         return run
                 .trace()
                 .of(ProcessChanged.class)

@@ -2,10 +2,10 @@ package dev.anachron.teach.grade;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.words.PromiseNouns;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.bounded.FailureSignature;

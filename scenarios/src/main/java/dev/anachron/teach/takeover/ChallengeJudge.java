@@ -9,6 +9,7 @@ import dev.anachron.load.course.Challenge;
 import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Setup;
@@ -140,7 +141,7 @@ public record ChallengeJudge(
                         && whole.faults().stream()
                                 .noneMatch(
                                         one -> one.planned() == fault.planned() && one.hadEffect()))
-                .map(Run.FaultReport::planned)
+                .map(FaultReport::planned)
                 .toList();
         if (missed.isEmpty()) {
             return Result.SOLVED;

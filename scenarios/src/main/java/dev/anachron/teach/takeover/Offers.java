@@ -16,6 +16,7 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.network.Envelope;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.text.SourcePosition;
 import dev.anachron.trace.FaultType;
@@ -100,7 +101,7 @@ public final class Offers {
 
     /** For each party, those that its messages still reach. Clients send nothing to each other. */
     public Map<NodeId, List<NodeId>> links() {
-        Set<Run.Gripped> cut = now.faults().stream()
+        Set<FaultReport.Gripped> cut = now.faults().stream()
                 .flatMap(fault -> fault.report().links().stream())
                 .collect(Collectors.toSet());
         List<NodeId> nodes = setup.cluster().nodes();
@@ -112,7 +113,8 @@ public final class Offers {
                     (nodes.contains(from) ? ids : nodes)
                             .stream()
                                     .filter(to -> !to.equals(from)
-                                            && !cut.contains(new Run.Gripped(from, to, true)))
+                                            && !cut.contains(
+                                                    new FaultReport.Gripped(from, to, true)))
                                     .toList());
         }
         return links;
@@ -131,7 +133,7 @@ public final class Offers {
 
     /** A fault ends by its own {@code for}, so that no line refers to another one. */
     private void offerEnd(ActiveFault fault) {
-        Run.FaultReport report = fault.report();
+        FaultReport report = fault.report();
         String path = "faults." + (report.planned() + 1);
         if ((isCrash(report) && !isOnlyCrash(report))
                 || !(scenario.at(path) instanceof Tree.Mapping written)) {
@@ -162,7 +164,7 @@ public final class Offers {
     }
 
     /** Whether this fault alone keeps one node down, so that a restart can be written as the end of the fault. */
-    private boolean isOnlyCrash(Run.FaultReport crash) {
+    private boolean isOnlyCrash(FaultReport crash) {
         return crash.parties().size() == 1
                 && now.faults().stream()
                                 .filter(one -> isCrash(one.report())
@@ -171,7 +173,7 @@ public final class Offers {
                         == 1;
     }
 
-    private static boolean isCrash(Run.FaultReport report) {
+    private static boolean isCrash(FaultReport report) {
         return report.type() == FaultType.CRASH || report.type() == FaultType.POWER_CUT;
     }
 

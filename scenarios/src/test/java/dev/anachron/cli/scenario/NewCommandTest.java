@@ -8,7 +8,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,27 +89,6 @@ class NewCommandTest {
         assertThat(said)
                 .contains("4 of 4 expectations of the scenario met.")
                 .doesNotContain("notice", "vacuous");
-    }
-
-    @Test
-    void itsTestCompiles() throws Exception {
-        create("protocol", "store");
-        Path made = folder.resolve("store");
-        int failed = ToolProvider.getSystemJavaCompiler()
-                .run(
-                        null,
-                        null,
-                        null,
-                        "-proc:none",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "-d",
-                        folder.toString(),
-                        made.resolve("StoreProtocol.java").toString(),
-                        made.resolve("src/test/java/CrashTest.java").toString(),
-                        made.resolve("StoreProtocolTest.java").toString());
-        assertThat(failed).isZero();
-        assertThat(Files.exists(folder.resolve("StoreProtocolTest.class"))).isTrue();
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.anachron.load.knob.Knob;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Reports;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
@@ -85,7 +86,7 @@ class LessonSentencesTest {
                     wrong.add(where + "text about " + variant.name());
                 }
             }
-            Report report = new Report(scenario, scenario.seed(), "", "", needed);
+            Report report = Reports.of(scenario, scenario.seed(), "", "", needed);
             String answer = Answer.of(report).text();
             for (Claim claim : claims) {
                 if (answer.contains(claim.words())) {
@@ -145,7 +146,7 @@ class LessonSentencesTest {
             return Judgement.inShort(run);
         }
         return new Judgement(
-                        Checkers.ALL.stream()
+                        unused -> Checkers.ALL.stream()
                                 .filter(one -> names.contains(one.name()))
                                 .toList(),
                         Measures.ALL.stream()

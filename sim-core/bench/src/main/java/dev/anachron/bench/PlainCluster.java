@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
+import dev.anachron.base.VersionVector;
 import dev.anachron.cli.bench.Loads;
 import dev.anachron.network.Topology;
 import dev.anachron.protocol.raft.RaftProtocol;
@@ -185,7 +186,15 @@ final class PlainCluster {
             send(
                     id,
                     asked,
-                    new Request(id, serial, attempt, write, ConsistencyLevel.STRONG, Version.NONE));
+                    new Request(
+                            id,
+                            serial,
+                            attempt,
+                            write,
+                            ConsistencyLevel.STRONG,
+                            Version.NONE,
+                            VersionVector.NONE,
+                            null));
             simulator.schedule(RETRY_NANOS, () -> {
                 if (serial == thisSerial && attempt == thisAttempt) {
                     asked = nodes.get((nodes.indexOf(asked) + 1) % nodes.size());

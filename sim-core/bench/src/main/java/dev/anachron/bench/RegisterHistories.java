@@ -98,7 +98,9 @@ final class RegisterHistories {
         return switch (random.nextInt(3)) {
             case 0 -> read;
             case 1 -> new Command.Write(read.key(), value);
-            default -> new Command.CompareAndSet(read.key(), random.nextInt(size.swaps()), value);
+            default ->
+                new Command.CompareAndSet(
+                        read.key(), Value.of(random.nextInt(size.swaps())), Value.of(value));
         };
     }
 

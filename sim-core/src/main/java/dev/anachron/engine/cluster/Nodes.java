@@ -2,12 +2,12 @@ package dev.anachron.engine.cluster;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.client.Router;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.engine.process.ActiveFaults;
 import dev.anachron.engine.process.ProcessContext;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.process.SimProcess;
 import dev.anachron.engine.recording.Recorder;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
 import dev.anachron.scenario.Setup.Version;

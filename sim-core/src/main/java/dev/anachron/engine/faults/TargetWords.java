@@ -4,10 +4,10 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
-import dev.anachron.engine.Run;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.process.SimProcess;
 import dev.anachron.fault.Targets;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.NodeState;
 import java.util.List;
@@ -52,10 +52,10 @@ final class TargetWords {
     }
 
     /** What a word for a role means at this moment; empty for other words. */
-    Optional<Run.RoleTarget> role(String word) {
+    Optional<FaultReport.RoleTarget> role(String word) {
         return !Targets.isRole(word) || isName(word)
                 ? Optional.empty()
-                : Optional.of(new Run.RoleTarget(
+                : Optional.of(new FaultReport.RoleTarget(
                         word, resolve(word), !leader(among(word).nodes()).isEmpty()));
     }
 

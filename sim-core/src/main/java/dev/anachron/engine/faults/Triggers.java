@@ -2,11 +2,11 @@ package dev.anachron.engine.faults;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Observer;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.fault.Cue;
 import dev.anachron.fault.Trigger;
+import dev.anachron.observation.Observer;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;

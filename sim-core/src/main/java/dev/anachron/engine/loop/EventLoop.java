@@ -1,7 +1,7 @@
 package dev.anachron.engine.loop;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.SimulationException;
+import dev.anachron.observation.SimulationException;
 
 import java.util.function.BooleanSupplier;
 

@@ -1,9 +1,9 @@
 package dev.anachron.engine.process;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.recording.Recorder;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
@@ -149,7 +149,7 @@ public final class Handlers {
         unused.push(done);
     }
 
-    /** A role leads, too, if only the node's state says so: that is how protocols of earlier releases say it. */
+    /** A role also leads if the node's state says so, since a protocol may report that in {@code state()} alone. */
     private Fact withLead(Fact fact) {
         if (!(fact instanceof Fact.Role role) || role.leads()) {
             return fact;

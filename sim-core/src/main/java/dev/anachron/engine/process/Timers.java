@@ -1,11 +1,11 @@
 package dev.anachron.engine.process;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.engine.loop.Alarm;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.recording.Party;
 import dev.anachron.engine.recording.Recorder;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;

@@ -1,6 +1,6 @@
 package dev.anachron.engine.recording;
 
-import dev.anachron.engine.SimulationException;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.TraceEvent;

@@ -1,13 +1,13 @@
 package dev.anachron.engine.transport;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.process.SimProcess;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.Link;
 import dev.anachron.network.Network;
+import dev.anachron.observation.SimulationException;
 import dev.anachron.spi.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

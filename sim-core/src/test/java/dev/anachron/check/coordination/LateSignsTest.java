@@ -12,6 +12,7 @@ import dev.anachron.history.History;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
@@ -26,7 +27,7 @@ class LateSignsTest {
     void aLateRequestOfAnotherSessionIsNoSignOfLife(String session, Verdict.Status status) {
         NodeId leader = new NodeId("n1");
         NodeId client = new NodeId("c1");
-        Request open = new Request(
+        Request open = Requests.of(
                 client,
                 1,
                 1,

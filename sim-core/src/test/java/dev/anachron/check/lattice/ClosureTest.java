@@ -135,7 +135,7 @@ class ClosureTest {
             Command command = random.chance(0.55)
                     ? new Command.Read(key)
                     : random.chance(unique ? 0 : 0.3)
-                            ? new Command.CompareAndSet(key, other, value)
+                            ? new Command.CompareAndSet(key, Value.of(other), Value.of(value))
                             : new Command.Write(key, value);
             Value result = command instanceof Command.CompareAndSet
                     ? Value.of(random.chance(0.7))

@@ -312,16 +312,19 @@ class DefinitionsTest {
             long value = made.size() + 1L;
             return switch (kind(key)) {
                 case 'l' -> List.of(new Command.Append(key, Value.of(value)));
-                case 's' -> List.of(new Command.Insert(key, value));
+                case 's' -> List.of(new Command.Insert(key, Value.of(value)));
                 case 'd' ->
                     List.of(
                             new Command.Write(key, 1),
                             new Command.Write(key, 2),
-                            new Command.CompareAndSet(key, 1, 2));
+                            new Command.CompareAndSet(key, Value.of(1), Value.of(2)));
                 case 'c' -> List.of(new Command.Add(key, 1, false), new Command.Add(key, 2));
                 case 'q' ->
                     List.of(new Command.Enqueue(key, Value.of(value)), new Command.Dequeue(key));
-                case 'm' -> List.of(new Command.Insert(key, 1), new Command.Remove(key, 1));
+                case 'm' ->
+                    List.of(
+                            new Command.Insert(key, Value.of(1)),
+                            new Command.Remove(key, Value.of(1)));
                 default -> List.of(new Command.Write(key, value));
             };
         }

@@ -61,7 +61,9 @@ class BeamSearchTest {
         return switch (random.nextInt(3)) {
             case 0 -> new Command.Read("x");
             case 1 -> new Command.Write("x", random.nextInt(5));
-            default -> new Command.CompareAndSet("x", random.nextInt(5), random.nextInt(5));
+            default ->
+                new Command.CompareAndSet(
+                        "x", Value.of(random.nextInt(5)), Value.of(random.nextInt(5)));
         };
     }
 

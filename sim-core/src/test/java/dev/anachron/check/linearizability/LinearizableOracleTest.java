@@ -153,13 +153,14 @@ class LinearizableOracleTest {
             case 0 -> new Command.Write("x", number);
             case 1 ->
                 random.chance(0.7)
-                        ? new Command.CompareAndSet("x", number, random.between(1, 3))
+                        ? new Command.CompareAndSet(
+                                "x", Value.of(number), Value.of(random.between(1, 3)))
                         : new Command.Write("x", number);
             case 2 -> new Command.Add("x", number - 1);
             case 4 ->
                 random.chance(0.7)
-                        ? new Command.Insert("x", number)
-                        : new Command.Remove("x", number);
+                        ? new Command.Insert("x", Value.of(number))
+                        : new Command.Remove("x", Value.of(number));
             case 5 ->
                 random.chance(0.8)
                         ? new Command.Append("x", new Value.Text("a".repeat(number)))

@@ -51,7 +51,7 @@ class WorkBudgetTest {
     @Test
     void aChangeOfALargeSetCopiesOnlyBits() {
         for (int i = 0; i < 2_000; i++) {
-            add(i % 4, new Command.Insert("x", i), Value.NIL);
+            add(i % 4, new Command.Insert("x", Value.of(i)), Value.NIL);
         }
         add(4, new Command.Read("x"), items(2_001));
         WorkBudget work = new WorkBudget(Long.MAX_VALUE);
@@ -86,9 +86,9 @@ class WorkBudgetTest {
     /** Each client inserts an item, reads it and removes it, in 4,500 operations. */
     private void cart() {
         for (int i = 0; i < 1_500; i++) {
-            add(i % 4, new Command.Insert("x", i), Value.NIL);
+            add(i % 4, new Command.Insert("x", Value.of(i)), Value.NIL);
             add(i % 4, new Command.Read("x"), Value.Items.of(List.of(Value.of(i))));
-            add(i % 4, new Command.Remove("x", i), Value.NIL);
+            add(i % 4, new Command.Remove("x", Value.of(i)), Value.NIL);
         }
     }
 

@@ -145,11 +145,15 @@ class BruteForceTest {
             case REGISTER -> other ? new Command.Delete("x") : new Command.Write("x", number);
             case COMPARE_AND_SET ->
                 other
-                        ? new Command.CompareAndSet("x", random.between(1, 3), number)
+                        ? new Command.CompareAndSet(
+                                "x", Value.of(random.between(1, 3)), Value.of(number))
                         : new Command.Write("x", number);
             case GROWING_COUNTER -> new Command.Add("x", number, false);
             case COUNTER -> new Command.Add("x", other ? -number : number, false);
-            case SET -> other ? new Command.Remove("x", number) : new Command.Insert("x", number);
+            case SET ->
+                other
+                        ? new Command.Remove("x", Value.of(number))
+                        : new Command.Insert("x", Value.of(number));
             case LIST -> new Command.Append("x", Value.of(number));
             case TEXT ->
                 new Command.Append("x", new Value.Text(random.pick(List.of("a", "b", "ab"))));

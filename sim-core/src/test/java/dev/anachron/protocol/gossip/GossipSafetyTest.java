@@ -104,8 +104,8 @@ class GossipSafetyTest {
     private static Command command(int i) {
         return switch (i / 3 % 5) {
             case 0 -> new Command.Add("likes", i % 7 == 0 ? -1 : 1);
-            case 1 -> new Command.Insert("cart", i);
-            case 2 -> new Command.Remove("cart", i - 3L);
+            case 1 -> new Command.Insert("cart", Value.of(i));
+            case 2 -> new Command.Remove("cart", Value.of(i - 3L));
             case 3 -> new Command.Append("text", new Value.Text("w" + i + " "));
             default -> new Command.Write("x", i);
         };

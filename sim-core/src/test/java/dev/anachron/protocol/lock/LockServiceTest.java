@@ -8,6 +8,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
@@ -38,7 +39,7 @@ class LockServiceTest {
     }
 
     private static Request request(String client, long serial, Command what) {
-        return new Request(
+        return Requests.of(
                 new NodeId(client), serial, 1, what, ConsistencyLevel.STRONG, Version.NONE);
     }
 

@@ -11,7 +11,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
-import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.NodeBench;
@@ -49,7 +49,7 @@ class StorageTest {
     }
 
     private static Message asks(String client, long serial, Command what) {
-        return new Request(
+        return Requests.of(
                 new NodeId(client), serial, 1, what, ConsistencyLevel.STRONG, Version.NONE);
     }
 

@@ -20,6 +20,7 @@ import dev.anachron.protocol.paxos.PaxosTimer.Timeout;
 import dev.anachron.protocol.paxos.PaxosTimer.TryAgain;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class PaxosPaperTest {
     }
 
     private static Request asks(long value) {
-        return new Request(
+        return Requests.of(
                 new NodeId("c1"),
                 1,
                 1,

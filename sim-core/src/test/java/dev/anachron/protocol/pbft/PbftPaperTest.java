@@ -16,6 +16,7 @@ import dev.anachron.protocol.pbft.PbftTimer.Repeat;
 import dev.anachron.protocol.pbft.PbftTimer.Timeout;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.NodeBench;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ class PbftPaperTest {
     }
 
     private static Request request(long serial) {
-        return new Request(
+        return Requests.of(
                 new NodeId("c1"),
                 serial,
                 1,

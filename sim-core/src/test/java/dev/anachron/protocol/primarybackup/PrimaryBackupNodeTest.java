@@ -19,6 +19,7 @@ import dev.anachron.protocol.primarybackup.PrimaryBackupTimer.Suspect;
 import dev.anachron.protocol.primarybackup.PrimaryBackupTimer.WriteBehind;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class PrimaryBackupNodeTest {
     }
 
     private static Request asks(Command what, int serial, ConsistencyLevel level, Version atLeast) {
-        return new Request(new NodeId("c1"), serial, 1, what, level, atLeast);
+        return Requests.of(new NodeId("c1"), serial, 1, what, level, atLeast);
     }
 
     private static Request reads(Version atLeast) {

@@ -15,6 +15,7 @@ import dev.anachron.spi.Administer.TransferLeadership;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class SwitchoverTest {
     private static Request writes(int serial) {
         Command write = new Command.Write("x", serial);
         NodeId c1 = new NodeId("c1");
-        return new Request(c1, serial, 1, write, ConsistencyLevel.STRONG, Version.NONE);
+        return Requests.of(c1, serial, 1, write, ConsistencyLevel.STRONG, Version.NONE);
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.anachron.protocol.quorum.QuorumMessage.PutHint;
 import dev.anachron.protocol.quorum.QuorumMessage.PutReply;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Timer;
 import dev.anachron.testing.NodeBench;
@@ -78,7 +79,7 @@ public class QuorumNodeTest {
     }
 
     private static Request asks(Command what, String level) {
-        return new Request(new NodeId("c1"), 1, 1, what, new ConsistencyLevel(level), Version.NONE);
+        return Requests.of(new NodeId("c1"), 1, 1, what, new ConsistencyLevel(level), Version.NONE);
     }
 
     private static Cell cell(long value, long number, int writer) {
@@ -308,7 +309,7 @@ public class QuorumNodeTest {
         assertThat(n1.fires(new Coordinator.ReplicasLate(FIRST)))
                 .contains("saved hint for n3 x 7 from 1@1");
 
-        Request later = new Request(
+        Request later = Requests.of(
                 new NodeId("c1"), 2, 1, WRITE, new ConsistencyLevel("strong"), Version.NONE);
         n1.after(SimTime.seconds(4)).hears("c1", later);
         n1.hears("n2", new PutReply(new RequestKey(new NodeId("c1"), 2, 1)));
@@ -381,7 +382,11 @@ public class QuorumNodeTest {
     @Test
     void aConditionNeedsOneVersion() {
         assertThat(store(3, Map.of("versions", "dotted"))
-                        .hears("c1", asks(new Command.CompareAndSet("x", 1, 2), "strong")))
+                        .hears(
+                                "c1",
+                                asks(
+                                        new Command.CompareAndSet("x", Value.of(1), Value.of(2)),
+                                        "strong")))
                 .containsExactly(
                         "→c1 Refused #1 no condition on an object that may have several versions");
     }

@@ -9,6 +9,7 @@ import dev.anachron.protocol.quorum.QuorumMessage.GetReply;
 import dev.anachron.protocol.quorum.QuorumMessage.PutReply;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
@@ -33,7 +34,7 @@ class RegionsTest {
     }
 
     private static Request asks(Command what, String level) {
-        return new Request(new NodeId("c1"), 1, 1, what, new ConsistencyLevel(level), Version.NONE);
+        return Requests.of(new NodeId("c1"), 1, 1, what, new ConsistencyLevel(level), Version.NONE);
     }
 
     /** The replicas that acknowledge, n1 being the first, up to the one with which the write is done. */

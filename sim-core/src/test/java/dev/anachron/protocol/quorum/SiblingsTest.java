@@ -9,6 +9,7 @@ import dev.anachron.base.Version;
 import dev.anachron.base.VersionVector;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
@@ -45,7 +46,7 @@ class SiblingsTest {
 
     private String asks(NodeBench store, String client, Command command, VersionVector seen) {
         serial++;
-        Request request = new Request(
+        Request request = Requests.of(
                         new NodeId(client),
                         serial,
                         1,
@@ -121,10 +122,10 @@ class SiblingsTest {
     void setsAreMerged() {
         NodeBench store = store("dotted");
         VersionVector none = VersionVector.NONE;
-        asks(store, new Command.Insert("x", 5), none);
+        asks(store, new Command.Insert("x", Value.of(5)), none);
         Cell elsewhere = Cell.of(
                 new Value.Items(List.of(Value.of(5), Value.of(6))), new Version(2, 1), knowing(1));
-        asks(store, new Command.Remove("x", 5), none);
+        asks(store, new Command.Remove("x", Value.of(5)), none);
         assertThat(reads(store)).startsWith("{ } from");
         store.hears("n2", new QuorumMessage.Repair("x", elsewhere));
         assertThat(reads(store)).startsWith("{ 5 6 } from");

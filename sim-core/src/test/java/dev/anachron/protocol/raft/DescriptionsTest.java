@@ -21,6 +21,7 @@ import dev.anachron.protocol.raft.RaftMessage.VoteReply;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Store;
 import java.util.List;
@@ -46,8 +47,8 @@ class DescriptionsTest {
             WRITE,
             new Command.Write("x", 2),
             new Command.Add("x", 1),
-            new Command.CompareAndSet("x", 1, 2),
-            new Command.CompareAndSet("x", 2, 1),
+            new Command.CompareAndSet("x", Value.of(1), Value.of(2)),
+            new Command.CompareAndSet("x", Value.of(2), Value.of(1)),
             Value.NIL,
             Value.of(1),
             Value.of(true),
@@ -145,7 +146,7 @@ class DescriptionsTest {
     }
 
     private static Request request(long serial, long attempt, Command command, Version atLeast) {
-        return new Request(C1, serial, attempt, command, ConsistencyLevel.STRONG, atLeast);
+        return Requests.of(C1, serial, attempt, command, ConsistencyLevel.STRONG, atLeast);
     }
 
     @Test

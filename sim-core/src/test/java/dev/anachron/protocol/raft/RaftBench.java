@@ -13,6 +13,7 @@ import dev.anachron.protocol.raft.RaftMessage.VoteReply;
 import dev.anachron.protocol.raft.RaftTimer.ElectionTimeout;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.NodeBench;
 import java.util.Arrays;
@@ -95,7 +96,7 @@ final class RaftBench {
     }
 
     static Request request(long serial, Command command) {
-        return new Request(
+        return Requests.of(
                 new NodeId("c1"), serial, 1, command, ConsistencyLevel.STRONG, Version.NONE);
     }
 

@@ -21,6 +21,7 @@ import dev.anachron.protocol.raft.RaftMessage.AppendReply;
 import dev.anachron.protocol.raft.RaftTimer.StopWaiting;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.Requests;
 import dev.anachron.spi.Store;
 import dev.anachron.testing.NodeBench;
 import java.util.List;
@@ -33,7 +34,7 @@ class RaftLevelsTest {
     private static final NodeId C1 = new NodeId("c1");
 
     private static Request read(ConsistencyLevel level, Version atLeast) {
-        return new Request(C1, 1, 1, new Command.Read("x"), level, atLeast);
+        return Requests.of(C1, 1, 1, new Command.Read("x"), level, atLeast);
     }
 
     /** n1 follows n2 in term 1, and has applied the write x = 1 and not yet x = 2. */
@@ -61,7 +62,7 @@ class RaftLevelsTest {
     @Test
     void withCommitWaitACommandIsExecutedWhenItsTimeIsPast() {
         NodeBench n1 = settledLeader("commit-wait", true);
-        n1.hears("c1", new Request(C1, 1, 1, write(7), ConsistencyLevel.STRONG, Version.NONE));
+        n1.hears("c1", Requests.of(C1, 1, 1, write(7), ConsistencyLevel.STRONG, Version.NONE));
         assertThat(n1.hears("n2", new AppendReply(1, true, 2, 2)))
                 .as("committed")
                 .noneMatch(line -> line.startsWith("→c1"));
@@ -244,7 +245,7 @@ class RaftLevelsTest {
     @DisplayName("eventual")
     class Eventual {
         private final Request eventual =
-                new Request(C1, 1, 1, write(7), ConsistencyLevel.EVENTUAL, Version.NONE);
+                Requests.of(C1, 1, 1, write(7), ConsistencyLevel.EVENTUAL, Version.NONE);
 
         @Test
         void aWriteIsDoneAsSoonAsTheLeaderHasIt() {
@@ -266,7 +267,7 @@ class RaftLevelsTest {
 
         @Test
         void whatHasToTellItsResultWaitsForIt() {
-            Request add = new Request(
+            Request add = Requests.of(
                     C1, 1, 1, new Command.Add("x", 1), ConsistencyLevel.EVENTUAL, Version.NONE);
             assertThat(settledLeader().hears("c1", add)).noneMatch(line -> line.startsWith("→c1"));
         }

@@ -13,6 +13,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.link.Corrupt;
 import dev.anachron.fault.link.LinkFault;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
 import java.util.List;
@@ -58,7 +59,7 @@ class RaftNetworkFaultsTest {
     @Property(tries = 60, seed = "20261121")
     void itKeepsEveryPromise(@ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
         Run run = Simulation.run(RandomFaults.links(raft(), seed).build(), seed);
-        assertThat(run.faults()).anyMatch(Run.FaultReport::hadEffect);
+        assertThat(run.faults()).anyMatch(FaultReport::hadEffect);
         assertThat(broken(run)).isEmpty();
     }
 

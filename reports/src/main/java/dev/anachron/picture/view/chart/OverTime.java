@@ -4,6 +4,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -79,15 +80,14 @@ public final class OverTime {
 
     /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
     private static List<Figure.Band> bands(
-            Run run, int letters, Function<Run.FaultReport, Stream<Interval>> times) {
+            Run run, int letters, Function<FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
-        boolean many =
-                run.faults().stream().map(Run.FaultReport::label).distinct().count()
-                        > LANES_AT_MOST - 1;
+        boolean many = run.faults().stream().map(FaultReport::label).distinct().count()
+                > LANES_AT_MOST - 1;
         List<FaultType> types =
-                run.faults().stream().map(Run.FaultReport::type).distinct().toList();
+                run.faults().stream().map(FaultReport::type).distinct().toList();
         List<Figure.Band> bands = new ArrayList<>();
-        for (Run.FaultReport fault : run.faults()) {
+        for (FaultReport fault : run.faults()) {
             String type =
                     types.size() > LANES_AT_MOST && types.indexOf(fault.type()) >= LANES_AT_MOST - 1
                             ? "other faults"
@@ -125,7 +125,7 @@ public final class OverTime {
     }
 
     /** The description of a fault, or only its type if that names too many parties for a line. */
-    static String name(Run.FaultReport fault) {
+    static String name(FaultReport fault) {
         return fault.label().length() <= LONGEST_NAME
                 ? fault.label()
                 : Spelling.of(fault.type()).replace('-', ' ');

@@ -2,8 +2,8 @@ package dev.anachron.picture.view.messages;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.TextStyle;

@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.messages;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.layout.TextWidth;

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.story;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
+import dev.anachron.observation.FaultReport;
 
 import java.util.List;
 import java.util.Set;
@@ -18,9 +19,9 @@ record CutLinks(Set<List<NodeId>> links) {
                                 || fault.untilNanos() == run.simulatedNanos())));
     }
 
-    static CutLinks of(Stream<Run.FaultReport> faults) {
+    static CutLinks of(Stream<FaultReport> faults) {
         return new CutLinks(faults.flatMap(fault -> fault.links().stream())
-                .filter(Run.Gripped::cut)
+                .filter(FaultReport.Gripped::cut)
                 .map(link -> List.of(link.from(), link.to()))
                 .collect(Collectors.toSet()));
     }

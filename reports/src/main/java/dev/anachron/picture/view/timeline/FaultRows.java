@@ -1,6 +1,6 @@
 package dev.anachron.picture.view.timeline;
 
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.layout.LabelRows;
 import dev.anachron.picture.layout.TimeScale;
 import dev.anachron.spi.Spelling;

@@ -89,7 +89,18 @@ public final class SampleElections {
                 run.draws());
         return new Judged(
                 new Scenario.Variant(
-                        name, "", List.of(), setup(), List.of(), published, Drawn.NOTHING),
+                        name,
+                        "",
+                        List.of(),
+                        setup(),
+                        List.of(),
+                        published,
+                        Drawn.NOTHING,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()),
                 probed,
                 List.of(),
                 List.of(),
@@ -164,7 +175,12 @@ public final class SampleElections {
                 setup(),
                 List.of(expected),
                 published,
-                Drawn.NOTHING);
+                Drawn.NOTHING,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         List<Judged.Measured> measures = ElectionTime.ALL.stream()
                 .map(measure -> new Judged.Measured(
                         measure.name(),

@@ -16,13 +16,14 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
-import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.NodeState.Meaning;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class SampleMessages {
                 new TraceEvent.Sent(SimTime.millis(590), 1, N1, N3, new Beat()),
                 append(600, N2, new Version(2, 2), to -> to.word("no-op")),
                 role(600, N2, "leader", 2));
-        Run.FaultReport split = new Run.FaultReport(
+        FaultReport split = new FaultReport(
                 SimTime.millis(400),
                 SimTime.seconds(6),
                 "partition n1 n3 | n2",
@@ -54,9 +55,14 @@ public final class SampleMessages {
                 List.of(),
                 new TreeMap<>(Map.of("messagesDropped", 3L)),
                 List.of(
-                        new Run.Gripped(N1, N2, true),
-                        new Run.Gripped(N2, N1, true),
-                        new Run.Gripped(N3, N2, true)));
+                        new FaultReport.Gripped(N1, N2, true),
+                        new FaultReport.Gripped(N2, N1, true),
+                        new FaultReport.Gripped(N3, N2, true)),
+                0,
+                0,
+                FaultType.OTHER,
+                "partition n1 n3 | n2",
+                List.of());
         Judged judged = judged("base", List.of(), events, List.of(split));
         Verdict lost = Verdict.invalid(
                 "It is lost.",

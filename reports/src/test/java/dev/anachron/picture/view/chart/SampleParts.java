@@ -13,6 +13,8 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.network.Topology;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Judged;
 import dev.anachron.result.NoProtocol;
 import dev.anachron.scenario.Scenario;
@@ -55,8 +57,8 @@ final class SampleParts {
         return new ProcessChanged(SimTime.millis(atMillis), node, change);
     }
 
-    static Run.FaultReport fault(double fromSeconds, double toSeconds, String what) {
-        return new Run.FaultReport(
+    static FaultReport fault(double fromSeconds, double toSeconds, String what) {
+        return new FaultReport(
                 (long) (fromSeconds * SimTime.SECOND),
                 (long) (toSeconds * SimTime.SECOND),
                 what,
@@ -84,14 +86,14 @@ final class SampleParts {
             String variant,
             List<Operation> operations,
             List<TraceEvent> events,
-            List<Run.FaultReport> faults) {
+            List<FaultReport> faults) {
         Run run = new Run(
                 7,
                 SimTime.seconds(10),
                 events.size(),
                 new History(operations),
                 new Trace(events, "0".repeat(64)),
-                new Run.Messages(0, 0, 0),
+                new MessageCounts(0, 0, 0),
                 faults,
                 new TreeMap<>());
         return new Judged(

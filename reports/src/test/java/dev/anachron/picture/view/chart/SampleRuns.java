@@ -25,7 +25,9 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Reports;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Told;
 import dev.anachron.spi.NodeState;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
@@ -178,10 +180,10 @@ public final class SampleRuns {
                 "base", List.of(), List.of(clock(3000, N1, slow, ClockLine.TRUE)), List.of());
         Run run = judged.run();
         List<States.Leased> leases = List.of(
-                leased(1000, N1, new NodeState.Lease("lease", SimTime.seconds(3), false)),
-                leased(2000, N1, new NodeState.Lease("lease", SimTime.seconds(4), false)),
-                leased(3000, N2, new NodeState.Lease("lease", SimTime.seconds(9), true)),
-                leased(3500, N1, new NodeState.Lease("lease", SimTime.millis(4250), false)),
+                leased(1000, N1, new NodeState.Lease("lease", SimTime.seconds(3), false, false)),
+                leased(2000, N1, new NodeState.Lease("lease", SimTime.seconds(4), false, false)),
+                leased(3000, N2, new NodeState.Lease("lease", SimTime.seconds(9), true, false)),
+                leased(3500, N1, new NodeState.Lease("lease", SimTime.millis(4250), false, false)),
                 leased(5000, N2, null));
         return new Judged(
                 judged.variant(),
@@ -219,8 +221,9 @@ public final class SampleRuns {
                 "",
                 List.of(),
                 1,
-                variants.stream().map(Judged::variant).toList());
-        return new Report(scenario, 1, "0.1.0", "anachron run sample", variants);
+                variants.stream().map(Judged::variant).toList(),
+                Told.NOTHING);
+        return Reports.of(scenario, 1, "0.1.0", "anachron run sample", variants);
     }
 
     /** n1 leads; n2 is elected at 2.3 s; n1 goes on believing until 6.1 s. */

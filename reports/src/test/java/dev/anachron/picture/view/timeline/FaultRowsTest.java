@@ -3,7 +3,7 @@ package dev.anachron.picture.view.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.layout.TimeScale;
 import dev.anachron.picture.layout.TimeSpan;
 import java.util.ArrayList;

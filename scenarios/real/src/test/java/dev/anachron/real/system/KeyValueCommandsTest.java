@@ -7,6 +7,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.base.VersionVector;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
 import java.io.IOException;
@@ -55,6 +56,14 @@ class KeyValueCommandsTest {
     }
 
     private static Request request(Command command) {
-        return new Request(new NodeId("c1"), 1, 1, command, ConsistencyLevel.STRONG, Version.NONE);
+        return new Request(
+                new NodeId("c1"),
+                1,
+                1,
+                command,
+                ConsistencyLevel.STRONG,
+                Version.NONE,
+                VersionVector.NONE,
+                null);
     }
 }

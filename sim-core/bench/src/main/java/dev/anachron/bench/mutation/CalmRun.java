@@ -6,8 +6,8 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.SimulationException;
 
 import java.util.List;
 

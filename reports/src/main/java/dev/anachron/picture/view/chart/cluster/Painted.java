@@ -1,9 +1,9 @@
 package dev.anachron.picture.view.chart.cluster;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.engine.Run.Gripped;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
+import dev.anachron.observation.FaultReport.Gripped;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Cell;
 import dev.anachron.picture.figure.Series.Link;

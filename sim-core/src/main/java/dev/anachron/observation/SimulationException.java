@@ -1,4 +1,4 @@
-package dev.anachron.engine;
+package dev.anachron.observation;
 
 import dev.anachron.base.SimTime;
 

@@ -1,0 +1,11 @@
+package dev.anachron.page;
+
+/**
+ * The variant with the picture that answers the question.
+ *
+ * @param anchor the anchor of its section
+ */
+public record PicturedVariant(String anchor) {
+    /** For a page that names no such variant. */
+    public static final PicturedVariant NONE = new PicturedVariant("");
+}

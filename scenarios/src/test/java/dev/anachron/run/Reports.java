@@ -1,0 +1,28 @@
+package dev.anachron.run;
+
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.report.RunSummary;
+import dev.anachron.scenario.Scenario;
+
+import java.util.List;
+
+/** Reports for tests. */
+public final class Reports {
+    private Reports() {}
+
+    /** A report whose command changes nothing, and selects no variants. */
+    public static Report of(
+            Scenario scenario, long seed, String version, String command, List<Judged> variants) {
+        return new Report(
+                scenario,
+                seed,
+                version,
+                command,
+                command,
+                variants,
+                List.of(),
+                List.of(),
+                RunSummary.of(scenario, variants));
+    }
+}
