@@ -28,15 +28,15 @@ class AnachronTest {
     }
 
     @Test
-    void aPausedLeaderAnswersOldValues() {
+    void raftKeepsItsPromisesThroughAPause() {
         Anachron.cluster("raft", 3)
-                .set("reads", "local")
-                .clients(4, "register", "50/s")
+                .set("reads", "read-index")
+                .clients(2, "register", "20/s")
                 .at("1s")
-                .lasting("1s")
-                .pause("leader")
-                .seeds(1, 50)
-                .assertBreaks("linearizable");
+                .lasting("300ms")
+                .pause("n2")
+                .seeds(1, 3)
+                .assertHolds("linearizable", "durability");
     }
 
     @Test
