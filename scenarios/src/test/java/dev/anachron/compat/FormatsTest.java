@@ -1,6 +1,7 @@
 package dev.anachron.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import dev.anachron.load.stored.StoredScenario;
 
 import dev.anachron.cli.Ran;
 import dev.anachron.load.Overrides;
@@ -40,7 +41,7 @@ class FormatsTest {
             assertThat(all).hasSizeGreaterThan(70);
             for (Path file : all) {
                 ScenarioLoader.load(
-                        new Source(file.toString(), Files.readString(file)), Overrides.NONE);
+                        StoredScenario.of(new Source(file.toString(), Files.readString(file))), Overrides.NONE);
             }
         }
     }

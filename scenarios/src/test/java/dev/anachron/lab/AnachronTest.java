@@ -28,6 +28,18 @@ class AnachronTest {
     }
 
     @Test
+    void raftKeepsItsPromisesThroughAPause() {
+        Anachron.cluster("raft", 3)
+                .set("reads", "read-index")
+                .clients(2, "register", "20/s")
+                .at("1s")
+                .lasting("300ms")
+                .pause("n2")
+                .seeds(1, 3)
+                .assertHolds("linearizable", "durability");
+    }
+
+    @Test
     void theRightOnePasses() {
         pair("false").assertHolds("durability");
     }
