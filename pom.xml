@@ -21,7 +21,6 @@
     <module>sim-core</module>
     <module>reports</module>
     <module>scenarios/wasm</module>
-    <module>scenarios/picocli</module>
     <module>scenarios</module>
   </modules>
 
@@ -58,6 +57,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.1.8</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
+    <pngencoder.version>0.15.0</pngencoder.version>
     <jte-runtime.version>3.2.4</jte-runtime.version>
     <jte-plugin.version>3.2.3</jte-plugin.version>
     <endive.version>1.2.0</endive.version>
@@ -162,9 +162,9 @@
         <version>${jspecify.version}</version>
       </dependency>
       <dependency>
-        <groupId>dev.anachron</groupId>
-        <artifactId>anachron-picocli</artifactId>
-        <version>${project.version}</version>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson</groupId>
@@ -177,6 +177,11 @@
         <groupId>org.jfree</groupId>
         <artifactId>jfreechart</artifactId>
         <version>${jfreechart.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.pngencoder</groupId>
+        <artifactId>pngencoder</artifactId>
+        <version>${pngencoder.version}</version>
       </dependency>
       <dependency>
         <groupId>gg.jte</groupId>

@@ -36,8 +36,8 @@
     </dependency>
     <!-- Only the runnable jar has the command line. -->
     <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-picocli</artifactId>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -245,6 +245,10 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licences/commonmark.txt</resource>
                   <file>${project.basedir}/../docs/licences/commonmark.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licences/PngEncoder.txt</resource>
+                  <file>${project.basedir}/../docs/licences/PngEncoder.txt</file>
                 </transformer>
               </transformers>
             </configuration>

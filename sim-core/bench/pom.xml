@@ -17,8 +17,8 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-picocli</artifactId>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.anachron</groupId>

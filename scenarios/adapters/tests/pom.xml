@@ -21,8 +21,8 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-picocli</artifactId>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
   </dependencies>
 

@@ -1,6 +1,6 @@
 package dev.anachron.player;
 
-import dev.anachron.codec.json.JsonWriter;
+import dev.anachron.codec.json.Json;
 import dev.anachron.player.Film.Again;
 import dev.anachron.player.Film.Events;
 import dev.anachron.player.Film.Fault;
@@ -12,24 +12,27 @@ import dev.anachron.player.Film.Reign;
 import dev.anachron.player.Film.Sentence;
 import dev.anachron.player.Film.Tenure;
 import dev.anachron.player.Film.Window;
-
 import java.util.List;
 import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes a film as JSON. Each record is an object whose keys are the names of its components, in
  * order.
  */
 public final class FilmJson {
-    private final JsonWriter out = JsonWriter.compact();
+    private final JsonGenerator out;
 
-    private FilmJson() {}
+    private FilmJson(JsonGenerator out) {
+        this.out = out;
+    }
 
     /** The JSON on one line. */
     public static String of(Film film) {
-        FilmJson json = new FilmJson();
-        json.object(() -> json.film(film));
-        return json.out.text();
+        return Json.compact(out -> {
+            FilmJson json = new FilmJson(out);
+            json.object(() -> json.film(film));
+        });
     }
 
     private void film(Film film) {
@@ -257,31 +260,31 @@ public final class FilmJson {
     // The components of an object
 
     private void text(String key, String text) {
-        out.name(key).value(text);
+        out.writeStringProperty(key, text);
     }
 
     private void number(String key, long number) {
-        out.name(key).value(number);
+        out.writeNumberProperty(key, number);
     }
 
     private void truth(String key, boolean truth) {
-        out.name(key).value(truth);
+        out.writeBooleanProperty(key, truth);
     }
 
     private void texts(String key, List<String> texts) {
-        list(key, texts, out::value);
+        list(key, texts, out::writeString);
     }
 
     private void column(String key, Numbers column) {
-        out.name(key).beginArray();
+        out.writeArrayPropertyStart(key);
         for (int row = 0; row < column.size(); row++) {
-            out.value(column.get(row));
+            out.writeNumber(column.get(row));
         }
-        out.endArray();
+        out.writeEndArray();
     }
 
     private void object(String key, Runnable parts) {
-        out.name(key);
+        out.writeName(key);
         object(parts);
     }
 
@@ -290,14 +293,14 @@ public final class FilmJson {
     }
 
     private <T> void list(String key, List<T> items, Consumer<T> each) {
-        out.name(key).beginArray();
+        out.writeArrayPropertyStart(key);
         items.forEach(each);
-        out.endArray();
+        out.writeEndArray();
     }
 
     private void object(Runnable parts) {
-        out.beginObject();
+        out.writeStartObject();
         parts.run();
-        out.endObject();
+        out.writeEndObject();
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,15 +40,6 @@ public interface Content {
             public void writeTo(OutputStream out) throws IOException {
                 ready().writeTo(out);
             }
-        };
-    }
-
-    /** Content that is written in many small pieces. */
-    static Content buffered(Content pieces) {
-        return out -> {
-            OutputStream buffer = new BufferedOutputStream(out, 1 << 16);
-            pieces.writeTo(buffer);
-            buffer.flush();
         };
     }
 

@@ -7,7 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.txn.Recorded;
-import dev.anachron.codec.json.JsonWriter;
+import dev.anachron.codec.json.Json;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
@@ -24,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * The files with one JSON object a line.
@@ -59,124 +60,123 @@ public final class JsonLines {
     }
 
     private static Content history(History history, SortedSet<Integer> aborted) {
-        return Content.buffered(out -> {
-            JsonWriter json = JsonWriter.compact();
+        return out -> Json.write(out, json -> {
             boolean first = true;
             for (Operation operation : history.operations()) {
-                json.beginObject();
+                json.writeStartObject();
                 operation(json, operation);
                 if (aborted.contains(operation.id())) {
-                    json.name("aborted").value(true);
+                    json.writeBooleanProperty("aborted", true);
                 }
                 if (first) {
                     circumstances(json, history.circumstances());
                     first = false;
                 }
-                json.endObject().endLine(out);
+                json.writeEndObject().writeRaw('\n');
             }
         });
     }
 
-    private static void circumstances(JsonWriter json, Circumstances known) {
+    private static void circumstances(JsonGenerator json, Circumstances known) {
         if (known.leaderless()) {
-            json.name("leaderless").value(true);
+            json.writeBooleanProperty("leaderless", true);
         }
         if (known.finalReadsNanos() != SimTime.NEVER) {
-            json.name("finalReadsNanos").value(known.finalReadsNanos());
+            json.writeNumberProperty("finalReadsNanos", known.finalReadsNanos());
         }
         if (known.lastFaultNanos() != Long.MIN_VALUE) {
-            json.name("lastFaultNanos").value(known.lastFaultNanos());
+            json.writeNumberProperty("lastFaultNanos", known.lastFaultNanos());
         }
     }
 
     /** {@code trace.jsonl}. */
     public static Content trace(Trace trace) {
-        return Content.buffered(out -> {
-            JsonWriter json = JsonWriter.compact();
+        return out -> Json.write(out, json -> {
             SortedMap<String, ClockChanged> clocks = new TreeMap<>();
             Deque<LogLine> log = new ArrayDeque<>(trace.log());
             for (TraceEvent event : trace.events()) {
                 while (!log.isEmpty() && log.element().atNanos() < event.atNanos()) {
-                    logged(json, log.remove()).endLine(out);
+                    logged(json, log.remove());
                 }
                 if (event instanceof ClockChanged changed) {
                     clocks.put(changed.place(), changed);
                 }
-                json.beginObject();
+                json.writeStartObject();
                 event(json, event);
                 believed(json, event.atNanos(), clocks.get(event.place()));
-                json.endObject().endLine(out);
+                json.writeEndObject().writeRaw('\n');
             }
             for (LogLine line : log) {
-                logged(json, line).endLine(out);
+                logged(json, line);
             }
         });
     }
 
-    private static JsonWriter logged(JsonWriter json, LogLine line) {
-        json.beginObject();
-        json.name("atNanos").value(line.atNanos());
-        json.name("kind").value(LogLine.KIND);
-        json.name("place").value(line.node().name());
-        json.name("text").value(line.text());
-        json.name("level").value(line.level());
-        return json.endObject();
+    private static void logged(JsonGenerator json, LogLine line) {
+        json.writeStartObject();
+        json.writeNumberProperty("atNanos", line.atNanos());
+        json.writeStringProperty("kind", LogLine.KIND);
+        json.writeStringProperty("place", line.node().name());
+        json.writeStringProperty("text", line.text());
+        json.writeStringProperty("level", line.level());
+        json.writeEndObject().writeRaw('\n');
     }
 
     /** One line of {@code trace.jsonl}, without its end and without what the clocks show. */
     public static String line(TraceEvent event) {
-        JsonWriter json = JsonWriter.compact().beginObject();
-        event(json, event);
-        return json.endObject().text();
+        return Json.compact(json -> {
+            event(json.writeStartObject(), event);
+            json.writeEndObject();
+        });
     }
 
-    private static void believed(JsonWriter json, long atNanos, @Nullable ClockChanged clock) {
+    private static void believed(JsonGenerator json, long atNanos, @Nullable ClockChanged clock) {
         if (clock != null && !(clock.wall().isTrue() && clock.monotonic().isTrue())) {
-            json.name("believed").beginObject();
-            json.name("wallNanos").value(clock.wall().at(atNanos));
-            json.name("monotonicNanos").value(clock.monotonic().at(atNanos));
-            json.endObject();
+            json.writeObjectPropertyStart("believed");
+            json.writeNumberProperty("wallNanos", clock.wall().at(atNanos));
+            json.writeNumberProperty("monotonicNanos", clock.monotonic().at(atNanos));
+            json.writeEndObject();
         }
     }
 
-    private static void operation(JsonWriter json, Operation operation) {
+    private static void operation(JsonGenerator json, Operation operation) {
         String argument = operation.command().argument();
-        json.name("id").value(operation.id());
-        json.name("client").value(operation.client().name());
-        json.name("process").value(operation.process());
-        json.name("f").value(operation.command().function());
-        json.name("key").value(operation.command().key());
-        json.name("argument").value(argument.isEmpty() ? null : argument);
+        json.writeNumberProperty("id", operation.id());
+        json.writeStringProperty("client", operation.client().name());
+        json.writeNumberProperty("process", operation.process());
+        json.writeStringProperty("f", operation.command().function());
+        json.writeStringProperty("key", operation.command().key());
+        json.writeStringProperty("argument", argument.isEmpty() ? null : argument);
         if (operation.command() instanceof Command.Write write && write.fenced()) {
-            json.name("token").value(write.token());
+            json.writeNumberProperty("token", write.token());
         }
-        json.name("invokedNanos").value(operation.invokedNanos());
+        json.writeNumberProperty("invokedNanos", operation.invokedNanos());
         if (operation.returnedNanos() == SimTime.NEVER) {
-            json.name("returnedNanos").nullValue();
+            json.writeNullProperty("returnedNanos");
         } else {
-            json.name("returnedNanos").value(operation.returnedNanos());
+            json.writeNumberProperty("returnedNanos", operation.returnedNanos());
         }
-        json.name("outcome").value(operation.outcome().text());
-        json.name("value");
+        json.writeStringProperty("outcome", operation.outcome().text());
+        json.writeName("value");
         boolean withoutSum = operation.command() instanceof Command.Add add && !add.answers();
         value(json, withoutSum ? Value.NIL : operation.value());
         version(json, "version", operation.version());
         version(json, "position", operation.position());
         NodeId servedBy = operation.servedBy();
-        json.name("servedBy").value(servedBy == null ? null : servedBy.name());
+        json.writeStringProperty("servedBy", servedBy == null ? null : servedBy.name());
     }
 
-    private static void value(JsonWriter json, Value value) {
+    private static void value(JsonGenerator json, Value value) {
         if (value instanceof Value.Int number) {
-            json.value(number.number());
+            json.writeNumber(number.number());
         } else if (value instanceof Value.Flag flag) {
-            json.value(flag.truth());
+            json.writeBoolean(flag.truth());
         } else if (value instanceof Value.Grant grant) {
-            json.value(grant.token());
+            json.writeNumber(grant.token());
         } else if (value instanceof Value.Text text) {
-            json.value(text.content());
+            json.writeString(text.content());
         } else if (value instanceof Value.Word word) {
-            json.value(word.word());
+            json.writeString(word.word());
         } else if (value instanceof Value.Items items) {
             values(json, items.items());
         } else if (value instanceof Value.Siblings siblings) {
@@ -184,42 +184,42 @@ public final class JsonLines {
         } else if (value instanceof Value.Listing listing) {
             values(json, listing.values());
         } else if (value instanceof Value.Actions actions) {
-            json.beginArray();
+            json.writeStartArray();
             actions.actions().forEach(action -> action(json, action));
-            json.endArray();
+            json.writeEndArray();
         } else {
-            json.nullValue();
+            json.writeNull();
         }
     }
 
-    private static void values(JsonWriter json, Iterable<? extends Value> values) {
-        json.beginArray();
+    private static void values(JsonGenerator json, Iterable<? extends Value> values) {
+        json.writeStartArray();
         values.forEach(one -> value(json, one));
-        json.endArray();
+        json.writeEndArray();
     }
 
-    private static void action(JsonWriter json, Action action) {
-        json.beginObject();
-        json.name("did").value(action.kind().name().toLowerCase(Locale.ROOT));
-        json.name("key").value(action.key());
-        json.name("value");
+    private static void action(JsonGenerator json, Action action) {
+        json.writeStartObject();
+        json.writeStringProperty("did", action.kind().name().toLowerCase(Locale.ROOT));
+        json.writeStringProperty("key", action.key());
+        json.writeName("value");
         value(json, action.value());
         if (action.version() > 0) {
-            json.name("version").value(action.version());
-            json.name("writer").value(action.writer());
+            json.writeNumberProperty("version", action.version());
+            json.writeStringProperty("writer", action.writer());
         }
-        json.endObject();
+        json.writeEndObject();
     }
 
-    private static void version(JsonWriter json, String name, Version version) {
-        json.name(name).value(version.equals(Version.NONE) ? null : version.toString());
+    private static void version(JsonGenerator json, String name, Version version) {
+        json.writeStringProperty(name, version.equals(Version.NONE) ? null : version.toString());
     }
 
-    private static void event(JsonWriter json, TraceEvent event) {
-        json.name("atNanos").value(event.atNanos());
-        json.name("kind").value(event.kind());
-        json.name("place").value(event.place());
-        json.name("text").value(event.storedText());
+    private static void event(JsonGenerator json, TraceEvent event) {
+        json.writeNumberProperty("atNanos", event.atNanos());
+        json.writeStringProperty("kind", event.kind());
+        json.writeStringProperty("place", event.place());
+        json.writeStringProperty("text", event.storedText());
         if (event instanceof TraceEvent.Sent sent) {
             message(json, sent.id(), sent.from(), sent.to());
         } else if (event instanceof TraceEvent.Delivered delivered) {
@@ -227,15 +227,15 @@ public final class JsonLines {
         } else if (event instanceof TraceEvent.Dropped dropped) {
             message(json, dropped.id(), dropped.from(), dropped.to());
         } else if (event instanceof TraceEvent.Invoked invoked) {
-            json.name("operation").value(invoked.operation());
+            json.writeNumberProperty("operation", invoked.operation());
         } else if (event instanceof TraceEvent.Completed completed) {
-            json.name("operation").value(completed.operation());
+            json.writeNumberProperty("operation", completed.operation());
         }
     }
 
-    private static void message(JsonWriter json, long id, NodeId from, NodeId to) {
-        json.name("id").value(id);
-        json.name("from").value(from.name());
-        json.name("to").value(to.name());
+    private static void message(JsonGenerator json, long id, NodeId from, NodeId to) {
+        json.writeNumberProperty("id", id);
+        json.writeStringProperty("from", from.name());
+        json.writeStringProperty("to", to.name());
     }
 }

@@ -2,17 +2,22 @@ package dev.anachron.result;
 
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
-import dev.anachron.codec.pack.Gzip;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
 
 /**
  * A result that is kept as a test, small enough for a repository: {@code scenario.yaml},
@@ -24,6 +29,7 @@ import java.util.stream.Stream;
 public record KeptTest(StoredResult expected) {
     static final String EXPECTED = "expected.json";
     private static final String EVENTS = ".trace.jsonl.gz";
+    private static final int BLOCK = 1 << 16;
 
     /** Finds all tests in a folder and its subfolders, in the order of their paths. */
     public static List<Path> in(Path folder) throws DamagedResultException {
@@ -104,13 +110,33 @@ public record KeptTest(StoredResult expected) {
         return node;
     }
 
-    /** Compresses the events. Equal events give equal bytes. */
     private static Content packed(Path file) {
         return out -> {
-            try (InputStream in = Files.newInputStream(file)) {
-                Gzip.pack(in, out);
+            try (OutputStream gzip = new GZIPOutputStream(out, BLOCK)) {
+                Files.copy(file, gzip);
             }
         };
+    }
+
+    /** Events are compared unpacked, since another zlib packs them into other bytes. */
+    private static boolean hasSameContent(Path kept, Path fresh) throws IOException {
+        if (!kept.toString().endsWith(EVENTS)) {
+            return Files.mismatch(kept, fresh) < 0;
+        }
+        try (InputStream keptFile = Files.newInputStream(kept);
+                InputStream keptEvents = new GZIPInputStream(keptFile);
+                InputStream freshEvents = new GZIPInputStream(Files.newInputStream(fresh))) {
+            byte[] block;
+            do {
+                block = keptEvents.readNBytes(BLOCK);
+                if (!Arrays.equals(block, freshEvents.readNBytes(BLOCK))) {
+                    return false;
+                }
+            } while (block.length > 0);
+            return true;
+        } catch (ZipException | EOFException damaged) {
+            return false;
+        }
     }
 
     private static void write(
@@ -123,7 +149,7 @@ public record KeptTest(StoredResult expected) {
             for (String path : force ? List.<String>of() : rule.possible()) {
                 if (rule.written().exists(path)
                         && (!files.containsKey(path)
-                                || Files.mismatch(named.resolve(path), fresh.file(path)) >= 0)) {
+                                || !hasSameContent(named.resolve(path), fresh.file(path)))) {
                     throw new CannotWriteException(named + " holds another test: "
                             + named.resolve(path)
                             + " differs; choose another --out, or replace it with --force");

@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.codec.json.Json;
 import dev.anachron.page.PageView;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
@@ -10,7 +11,6 @@ import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.scenario.Expectation.Written;
-import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
@@ -20,11 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes {@code report.json} as {@link ReportJson} reads it. It avoids Jackson's mapper, which fails beside the annotations of a
@@ -43,12 +39,6 @@ final class PageDataWriter {
             Position.class,
             Segment.class,
             Box.class);
-
-    /** Jackson writes doubles itself, since the text of the JDK differs between versions. */
-    private static final JsonFactory GENERATORS = JsonFactory.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
-            .build();
 
     private final JsonGenerator json;
     private final Map<Class<?>, List<Method>> accessors = new HashMap<>();
@@ -73,17 +63,10 @@ final class PageDataWriter {
     }
 
     static Content line(Object value) {
-        return out -> {
-            try (JsonGenerator json = GENERATORS.createGenerator(ObjectWriteContext.empty(), out)) {
-                new PageDataWriter(json).write(value);
-                json.writeRaw('\n');
-            } catch (JacksonException e) {
-                if (e.getCause() instanceof IOException ofFile) {
-                    throw ofFile; // a full disk or an interruption, which Jackson has wrapped
-                }
-                throw e;
-            }
-        };
+        return out -> Json.write(out, json -> {
+            new PageDataWriter(json).write(value);
+            json.writeRaw('\n');
+        });
     }
 
     private void write(Object value) {

@@ -44,7 +44,7 @@ public final class RenderedFiles {
     }
 
     /**
-     * The files by their paths within the folder of a result. The same data gives the same bytes.
+     * The files by their paths within the folder of a result. The same data gives the same content.
      *
      * @param request the data with which the page runs the scenario itself, as JSON; empty if it
      *     cannot

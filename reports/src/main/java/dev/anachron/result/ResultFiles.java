@@ -13,7 +13,8 @@ import java.util.TreeMap;
 
 /**
  * The files of a result as values: their paths within the folder, with {@code /}, and their
- * content. The same report gives the same bytes on every machine.
+ * content. The same report gives the same content on every machine, which
+ * may pack pictures and films into other bytes.
  */
 public final class ResultFiles {
     /** The file by which a folder is recognised as a result. */

@@ -5,8 +5,8 @@
  * save compile time. {@code check} keeps the optimising compiler even for small histories, since hard searches take
  * twice as long without it.
  *
- * <p>Commands start from an archive of loaded classes. Picocli is recompiled for Java 17, since its older class files
- * cannot be archived. Long commands ignore the archive's method profiles, which would keep Java 25 from optimising.
+ * <p>Commands start from an archive of loaded classes. Long commands ignore the archive's method profiles, which
+ * would keep Java 25 from optimising.
  *
  * <p>{@code run} keeps two cores busy with or without its report, so reordering its work would gain little.
  *

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.Sample;
 import dev.anachron.library.Library;
 import java.lang.management.ManagementFactory;
-import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +15,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -118,10 +114,10 @@ class EveryScenarioTest {
                 .isEmpty();
     }
 
-    /** All bytes of all files. */
+    /** All bytes of all files, with pictures and films unpacked. */
     @Test
-    void everyJavaWritesTheSameBytes() throws Exception {
-        SortedMap<String, String> digests = digests(here);
+    void everyJavaWritesTheSameContent() throws Exception {
+        SortedMap<String, String> digests = Contents.digests(here);
         assertThat(digests).hasSizeGreaterThan(5 * SCENARIOS.size());
         for (String scenario : SCENARIOS) {
             assertThat(digests).containsKey(scenario + "/report.html");
@@ -153,26 +149,12 @@ class EveryScenarioTest {
         Ran ran = java.run(there, Map.of("LC_ALL", "C", "TZ", "Asia/Kathmandu"), arguments);
         assertThat(ran.err()).doesNotContain("Exception", "Error");
         assertThat(ran.code()).isZero();
-        return digests(folder);
+        return Contents.digests(folder);
     }
 
     /** Surefire hides the class path in a jar of its own; it tells it under this name. */
     private static String classPath() {
         return System.getProperty(
                 "surefire.test.class.path", System.getProperty("java.class.path"));
-    }
-
-    /** Every file's path and the SHA-256 of its bytes. */
-    private static SortedMap<String, String> digests(Path folder) throws Exception {
-        SortedMap<String, String> digests = new TreeMap<>();
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path file : paths.filter(Files::isRegularFile).toList()) {
-                byte[] digest =
-                        MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
-                digests.put(
-                        folder.relativize(file).toString(), new BigInteger(1, digest).toString(16));
-            }
-        }
-        return digests;
     }
 }

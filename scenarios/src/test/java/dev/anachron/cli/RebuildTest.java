@@ -31,7 +31,7 @@ class RebuildTest {
     @ParameterizedTest
     @CsvSource({
         "scenarios/wasm/src/main/A.java, true, false",
-        "scenarios/picocli/pom.xml, true, false",
+        "scenarios/wasm/pom.xml, true, false",
         "scenarios/catalogue/raft/a.yaml, true, false",
         "docs/guide/java.md, true, true",
         "README.md, true, true",

@@ -114,7 +114,7 @@ class WallsTest {
         "report,    sweep",
         "sweep,     report",
         "player,    codec report picture",
-        "picture,   codec report sweep player",
+        "picture,   report sweep player",
         "answer,    report sweep picture",
         "page,      codec report sweep picture player answer",
         "result,    codec report sweep picture player answer page",
@@ -285,7 +285,7 @@ class WallsTest {
     }
 
     @Test
-    void jacksonWritesOnlyTheDataOfPages() {
+    void onlyTheCommandLineUsesJacksonsMapper() {
         assertNoDependency(not(nameMatching(".*\\.ReportJson(\\$.*)?")), simpleName("JsonMapper"));
         noClasses()
                 .that(not(simpleName("ReportCommand")
@@ -295,7 +295,6 @@ class WallsTest {
                 .accessClassesThat(simpleName("ReportJson"))
                 .because("the mapper fails beside a project's own Jackson 2")
                 .check(HOUSE);
-        assertNoDependency(not(simpleName("PageDataWriter")), simpleName("JsonGenerator"));
     }
 
     @Test

@@ -68,11 +68,6 @@ public sealed interface Distribution {
         public double sample(RandomStream random) {
             return StrictMath.exp(mu + sigma * random.normal());
         }
-
-        @Override
-        public long sampleWhole(RandomStream random) {
-            return Rounded.exp(mu + sigma * random.normal());
-        }
     }
 
     /**

@@ -248,7 +248,7 @@ public final class RandomStream {
 
     /** As {@link #exponential}, to the nearest whole number. */
     public long wholeExponential(double mean) {
-        return Rounded.exponential(mean, nextPositive());
+        return (long) Math.rint(exponential(mean));
     }
 
     /** Standard normal. */

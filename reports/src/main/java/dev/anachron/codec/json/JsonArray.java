@@ -2,6 +2,7 @@ package dev.anachron.codec.json;
 
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
 
 /** An array of JSON. */
 public final class JsonArray implements JsonValue {
@@ -34,9 +35,9 @@ public final class JsonArray implements JsonValue {
     }
 
     @Override
-    public void write(JsonWriter out) {
-        out.beginArray();
+    public void write(JsonGenerator out) {
+        out.writeStartArray();
         values.forEach(value -> value.write(out));
-        out.endArray();
+        out.writeEndArray();
     }
 }

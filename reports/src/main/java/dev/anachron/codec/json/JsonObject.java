@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** An object of JSON. Its keys keep the order in which they were first added. */
 public final class JsonObject implements JsonValue {
@@ -50,9 +51,9 @@ public final class JsonObject implements JsonValue {
     }
 
     @Override
-    public void write(JsonWriter out) {
-        out.beginObject();
-        values.forEach((key, value) -> value.write(out.name(key)));
-        out.endObject();
+    public void write(JsonGenerator out) {
+        out.writeStartObject();
+        values.forEach((key, value) -> value.write(out.writeName(key)));
+        out.writeEndObject();
     }
 }

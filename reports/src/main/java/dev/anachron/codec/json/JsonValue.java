@@ -2,37 +2,34 @@ package dev.anachron.codec.json;
 
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** A value of JSON. */
 public interface JsonValue {
-    JsonValue NULL = JsonWriter::nullValue;
+    JsonValue NULL = JsonGenerator::writeNull;
 
-    void write(JsonWriter out);
+    void write(JsonGenerator out);
 
     /** Indented, for people; ends with a line end. */
     default String pretty() {
-        JsonWriter out = JsonWriter.indented();
-        write(out);
-        return out.text() + '\n';
+        return Json.indented(this) + '\n';
     }
 
     /** On one line, without a line end. */
     default String line() {
-        JsonWriter out = JsonWriter.compact();
-        write(out);
-        return out.text();
+        return Json.compact(this);
     }
 
     static JsonValue of(@Nullable String text) {
-        return out -> out.value(text);
+        return out -> out.writeString(text);
     }
 
     static JsonValue of(long number) {
-        return out -> out.value(number);
+        return out -> out.writeNumber(number);
     }
 
     static JsonValue of(boolean truth) {
-        return out -> out.value(truth);
+        return out -> out.writeBoolean(truth);
     }
 
     /** The number with all its digits; null when there is none. */
@@ -42,6 +39,6 @@ public interface JsonValue {
 
     /** A value whose text is JSON already. */
     static JsonValue raw(String json) {
-        return out -> out.raw(json);
+        return out -> out.writeRawValue(json);
     }
 }

@@ -13,7 +13,7 @@ import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferInt;
 import java.lang.ref.WeakReference;
 
-/** Paints drawings as PNG. The same drawing gives the same bytes on every machine. */
+/** Paints drawings as PNG. The same drawing gives the same pixels on every machine. */
 public final class Png {
     static final int WIDTH = 1920;
     static final int HEIGHT = 1080;

@@ -1,10 +1,12 @@
 package dev.anachron.codec.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.base.Digits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -54,40 +56,39 @@ class JsonValueTest {
 
     @Test
     void halfAPairOfSurrogatesIsEscaped() {
+        assertThat(JsonValue.of("\ud83da").line()).isEqualTo("\"\\uD83Da\"");
         assertThat(JsonValue.of("\ude00a\ud83d").line()).isEqualTo("\"\\uDE00a\\uD83D\"");
     }
 
+    /** Jackson writes a long text in pieces, which may end within a pair. */
     @ParameterizedTest
-    @ValueSource(
-            longs = {
-                0,
-                9,
-                10,
-                999_999_999,
-                1_000_000_000,
-                Integer.MAX_VALUE,
-                1L << 31,
-                3_000_000_007L,
-                Integer.MAX_VALUE * 1_000_000_000L,
-                (1L << 31) * 1_000_000_000L,
-                Long.MAX_VALUE,
-                Long.MIN_VALUE
-            })
-    void aWholeNumberHasAllItsDigits(long number) {
-        assertThat(JsonValue.of(number).line()).isEqualTo(Long.toString(number));
-        assertThat(JsonValue.of(-number).line()).isEqualTo(Long.toString(-number));
+    @ValueSource(strings = {"", "a"})
+    void aLongTextKeepsItsPairsOfSurrogates(String start) {
+        String text = start + "\ud83d\ude00".repeat(20_000);
+        String json = '"' + text + '"';
+        assertThat(JsonValue.of(text).line()).isEqualTo(json);
+        assertThat(JsonValue.raw(json).line()).isEqualTo(json);
     }
 
     @Test
-    void eachLineIsMovedToTheFileWhenItEnds() throws IOException {
+    void nothingStandsBetweenLines() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        JsonWriter json = JsonWriter.compact();
+        Json.write(out, json -> {
+            json.writeString("→").writeRaw('\n');
+            json.writeNumber(Long.MIN_VALUE).writeRaw('\n');
+        });
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("\"→\"\n-9223372036854775808\n");
+    }
 
-        json.beginObject().name("a").beginArray().endArray().name("b").value("→");
-        json.endObject().endLine(out);
-        json.beginArray().nullValue().value(true).endArray().endLine(out);
-
-        assertThat(out.toString(StandardCharsets.UTF_8))
-                .isEqualTo("{\"a\":[],\"b\":\"→\"}\n[null,true]\n");
+    @Test
+    void aFullDiskStaysAnErrorOfTheFile() {
+        IOException full = new IOException("no space left");
+        OutputStream disk = new OutputStream() {
+            @Override
+            public void write(int any) throws IOException {
+                throw full;
+            }
+        };
+        assertThatThrownBy(() -> Json.write(disk, JsonValue.NULL::write)).isSameAs(full);
     }
 }

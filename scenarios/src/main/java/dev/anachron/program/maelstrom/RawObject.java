@@ -2,7 +2,6 @@ package dev.anachron.program.maelstrom;
 
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
-import dev.anachron.codec.json.JsonWriter;
 import dev.anachron.result.JsonTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
@@ -140,9 +140,9 @@ public record RawObject(Map<String, String> values) implements JsonValue {
     }
 
     @Override
-    public void write(JsonWriter out) {
-        out.beginObject();
-        values.forEach((key, value) -> out.name(key).raw(value));
-        out.endObject();
+    public void write(JsonGenerator out) {
+        out.writeStartObject();
+        values.forEach((key, value) -> out.writeName(key).writeRawValue(value));
+        out.writeEndObject();
     }
 }

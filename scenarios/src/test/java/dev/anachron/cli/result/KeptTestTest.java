@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Exit;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,7 +107,44 @@ class KeptTestTest {
     void keepingTheSameAgainChangesNoByte() throws IOException {
         Path events = kept.resolve("base.trace.jsonl.gz");
         byte[] before = Files.readAllBytes(events);
-        Ran.of("export-test", folder.resolve("result").toString(), "--out", kept.toString());
+        keepAgain();
         assertThat(Files.readAllBytes(events)).isEqualTo(before);
+    }
+
+    @Test
+    void theSameEventsMayBePackedOtherwise() throws IOException {
+        byte[] events = Files.readAllBytes(folder.resolve("result/base/trace.jsonl"));
+        packInTwoMembers(events);
+        assertThat(keepAgain().code()).isEqualTo(Exit.OK);
+
+        events[events.length - 2] ^= 1;
+        packInTwoMembers(events);
+        assertThat(keepAgain().err()).contains("base.trace.jsonl.gz differs");
+        packInTwoMembers(Arrays.copyOf(events, 1 << 16));
+        assertThat(keepAgain().err()).contains("base.trace.jsonl.gz differs");
+    }
+
+    @Test
+    void damagedEventsAreNotReplacedSilently() throws IOException {
+        Path events = kept.resolve("base.trace.jsonl.gz");
+        Files.write(events, Arrays.copyOf(Files.readAllBytes(events), 100));
+        assertThat(keepAgain().err()).contains("base.trace.jsonl.gz differs");
+        Files.writeString(events, "no gzip");
+        assertThat(keepAgain().err()).contains("base.trace.jsonl.gz differs");
+    }
+
+    private Ran keepAgain() {
+        return Ran.of("export-test", folder.resolve("result").toString(), "--out", kept.toString());
+    }
+
+    private void packInTwoMembers(byte[] events) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream first = new GZIPOutputStream(packed)) {
+            first.write(events, 0, 100);
+        }
+        try (OutputStream second = new GZIPOutputStream(packed)) {
+            second.write(events, 100, events.length - 100);
+        }
+        Files.write(kept.resolve("base.trace.jsonl.gz"), packed.toByteArray());
     }
 }
