@@ -113,7 +113,7 @@ class KeptTestTest {
 
     @Test
     void theSameEventsMayBePackedOtherwise() throws IOException {
-        byte[] events = Files.readAllBytes(folder.resolve("result/base/trace.jsonl"));
+        byte[] events = Files.readAllBytes(folder.resolve("result/trace.jsonl"));
         packInTwoMembers(events);
         assertThat(keepAgain().code()).isEqualTo(Exit.OK);
 
