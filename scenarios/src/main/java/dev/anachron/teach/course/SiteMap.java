@@ -130,7 +130,7 @@ public record SiteMap(
                 .toList();
     }
 
-    /** Pages that released versions of the built-in course had, each with the one that replaces it. */
+    /** Pages to which stored links may lead, each with the one that replaces it. */
     public Map<String, String> retired(boolean wholeCourse) {
         Map<String, String> pages = new TreeMap<>();
         for (Lesson lesson : lessons()) {
