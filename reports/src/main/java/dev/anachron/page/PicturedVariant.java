@@ -5,5 +5,4 @@ package dev.anachron.page;
  *
  * @param anchor the anchor of its section
  */
-public record PicturedVariant(String anchor) {
-}
+public record PicturedVariant(String anchor) {}
