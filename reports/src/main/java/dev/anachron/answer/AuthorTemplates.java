@@ -104,26 +104,26 @@ public final class AuthorTemplates {
         }
         boolean counts = MeasureWords.countsErrors(blank.name());
         // A count of 0 needs another sentence, unless the author expects it.
-        boolean counted = !blank.noun().isEmpty()
+        boolean counted = !blank.plural().isEmpty()
                 && judged.expectations().stream()
                         .noneMatch(met -> met.expectation().subject().equals(blank.name()));
         return Findings.measured(judged, blank.name())
                 .filter(measured -> Double.isFinite(measured.value()))
                 .filter(measured -> !counted || measured.value() != 0)
                 .map(measured -> new Part(
-                        text(measured, blank.noun()),
+                        text(measured, blank),
                         counts && measured.value() > 0 ? "wrong" : ""));
     }
 
-    private static String text(Measured measured, String noun) {
+    private static String text(Measured measured, Blank blank) {
         String value = measured.result().marked(bareValue(measured));
-        if (noun.equals("times") && (measured.value() == 1 || measured.value() == 2)) {
+        if (blank.plural().equals("times") && (measured.value() == 1 || measured.value() == 2)) {
             return measured.value() == 1 ? "once" : "twice";
         }
-        if (noun.isEmpty() || measured.value() != 1) {
-            return (value + " " + noun).strip();
+        if (blank.plural().isEmpty() || measured.value() != 1) {
+            return (value + " " + blank.plural()).strip();
         }
-        return "1 " + noun.replaceFirst("ies$", "ys").replaceFirst("s$", "");
+        return "1 " + blank.singular();
     }
 
     private Optional<String> party(Judged judged, String role) {

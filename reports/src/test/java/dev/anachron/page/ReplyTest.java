@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Test;
 class ReplyTest {
     private static final Sentence CAUSE = sentence(
             new Words("Yes. "),
-            new Blank(Sentence.SERVER, "", ""),
+            new Blank(Sentence.SERVER, "", "", ""),
             new Words(" told "),
-            new Blank(Sentence.CLIENT, "", ""),
+            new Blank(Sentence.CLIENT, "", "", ""),
             new Words(" an old value "),
-            new Blank("stale-reads", "", "times"),
+            new Blank("stale-reads", "", "time", "times"),
             new Words("."));
     private static final Sentence REMEDY = sentence(
             new Named("read-index"),
             new Words(" told "),
-            new Blank("stale-reads", "read-index", ""),
+            new Blank("stale-reads", "read-index", "", ""),
             new Words("."));
 
     @Test

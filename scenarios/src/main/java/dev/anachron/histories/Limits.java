@@ -49,7 +49,7 @@ public final class Limits {
     }
 
     /** Skips the rest of the line, which may have any length. */
-    public static void skipLine(Characters in) throws IOException, MalformedException {
+    public static void skipLine(Characters in) throws IOException {
         boolean ended = false;
         while (!ended && in.peek() != Characters.END) {
             ended = in.read() == '\n';

@@ -1,5 +1,7 @@
 package dev.anachron.plugin;
 
+import java.nio.charset.CharacterCodingException;
+import dev.anachron.text.SavedText;
 import dev.anachron.program.process.TemporaryFolders;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Characters;
@@ -32,23 +34,20 @@ final class Compiled implements AutoCloseable {
 
     private final List<Path> folders = new ArrayList<>();
 
-    /** A source file in any encoding. */
+    /** A source file, which may have a byte order mark. */
     private static final class SourceText extends SimpleJavaFileObject {
         private final String text;
 
         SourceText(Path source) throws IOException, UnusableProtocolException {
             super(source.toUri(), Kind.SOURCE);
-            StringBuilder read = new StringBuilder();
             try (InputStream in = Files.newInputStream(source)) {
-                Characters characters = new Characters(in);
-                while (characters.peek() != Characters.END) {
-                    read.appendCodePoint(characters.read());
-                }
+                this.text = new Characters(in).rest(Integer.MAX_VALUE);
+            } catch (CharacterCodingException e) {
+                throw new UnusableProtocolException(source, SavedText.reason(source.toString(), e));
             } catch (MalformedException e) {
                 throw new UnusableProtocolException(
                         source, "line " + e.line() + ", column " + e.column() + ": " + e.what());
             }
-            this.text = read.toString();
         }
 
         @Override

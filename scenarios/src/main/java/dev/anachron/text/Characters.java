@@ -2,34 +2,26 @@ package dev.anachron.text;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Queue;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /**
  * Reads the characters of a text file one at a time, with line and column. The file may not fit
- * into memory. It can be in UTF-8 or UTF-16, with or without a byte-order mark. Every end of a line
- * is one newline here.
+ * into memory. Every end of a line is one newline here.
  */
 public final class Characters {
     /** The value of {@link #peek} at the end. */
     public static final int END = -1;
 
-    /** The number of bytes that show whether a file is a text. */
-    private static final int BEGINNING = 512;
+    private static final int BUFFER = 1 << 13;
 
-    private static final int BYTE_ORDER_MARK = 0xfeff;
-    /** The most common old encoding, in which Excel saves CSV files in western countries. */
-    private static final Charset WINDOWS = Charset.forName("windows-1252");
-
-    private final InputStream in;
-    private final byte[] buffer;
-    private final Encoding encoding;
+    private final Reader in;
+    private final char[] buffer;
     private int at;
     private int filled;
     private int ahead;
@@ -37,54 +29,44 @@ public final class Characters {
     /** Characters after the next one that were already read. */
     private final Queue<Integer> later = new ArrayDeque<>();
 
-    private int line = 1;
-    private int column = 1;
+    private int line;
+    private int column;
 
-    public Characters(InputStream in) throws IOException, MalformedException {
-        this.in = in;
-        this.buffer = new byte[1 << 16];
-        this.filled = in.readNBytes(buffer, 0, BEGINNING);
-        this.encoding = Encoding.of(Arrays.copyOf(buffer, filled));
-        if (encoding == Encoding.UTF_16LE && filled >= 4 && buffer[2] == 0 && buffer[3] == 0) {
-            throw new MalformedException(1, 1, "this is UTF-32; save the file as UTF-8");
-        }
-        if (encoding == Encoding.UTF_8 && isBinary(buffer, filled)) {
-            throw new MalformedException(
-                    1, 1, "this is not a text file; save or export it as text in UTF-8");
-        }
-        this.ahead = next();
-        if (ahead == BYTE_ORDER_MARK) {
-            this.ahead = next();
-        }
+    /**
+     * Reads UTF-8, or the encoding that a byte order mark names. Other bytes cause an exception,
+     * which {@link SavedText#reason} explains.
+     */
+    public Characters(InputStream in) throws IOException {
+        this(new YamlUnicodeReader(in), BUFFER, 1, 1);
     }
 
-    private Characters(byte[] utf8, int line, int column) throws IOException, MalformedException {
-        this.in = InputStream.nullInputStream();
-        this.buffer = utf8;
-        this.filled = utf8.length;
-        this.encoding = Encoding.UTF_8;
+    private Characters(Reader in, int buffered, int line, int column) throws IOException {
+        this.in = in;
+        this.buffer = new char[buffered];
         this.line = line;
         this.column = column;
         this.ahead = next();
     }
 
-    /**
-     * Whether there are several control characters that no text has. Zeros do not count, since they
-     * may be UTF-16 that was appended, which has a better message.
-     */
-    private static boolean isBinary(byte[] bytes, int length) {
-        int controls = 0;
-        for (int i = 0; i < length; i++) {
-            int one = bytes[i];
-            controls += (one > 0 && one < 8) || (one > 0x0d && one < 0x1a) ? 1 : 0;
-        }
-        return controls > 1;
+    /** Reads a part of a text that begins at this line and column. */
+    public static Characters of(String text, int line, int column) throws IOException {
+        return new Characters(new StringReader(text), text.length() + 1, line, column);
     }
 
-    /** Reads a part of a text that begins at this line and column. */
-    public static Characters of(String text, int line, int column)
-            throws IOException, MalformedException {
-        return new Characters(text.getBytes(StandardCharsets.UTF_8), line, column);
+    /** Removes and returns the rest of the text, or at most this many characters of it. */
+    public String rest(int most) throws IOException, MalformedException {
+        StringBuilder rest = new StringBuilder();
+        while (ahead != END && rest.length() < most) {
+            // UTF-16 without its mark is valid UTF-8 with many zeros.
+            if (ahead == 0) {
+                throw new MalformedException(
+                        line,
+                        column,
+                        "this is not UTF-8 text, but has a zero byte as in UTF-16; save the file as UTF-8");
+            }
+            rest.appendCodePoint(read());
+        }
+        return rest.toString();
     }
 
     /** Returns the next character without removing it. */
@@ -93,7 +75,7 @@ public final class Characters {
     }
 
     /** Returns at most this many characters up to the end of the line, without removing them. */
-    public String peek(int most) throws IOException, MalformedException {
+    public String peek(int most) throws IOException {
         StringBuilder seen = new StringBuilder();
         Iterator<Integer> known = List.copyOf(later).iterator();
         int character = ahead;
@@ -110,7 +92,7 @@ public final class Characters {
     }
 
     /** Removes and returns the next character. */
-    public int read() throws IOException, MalformedException {
+    public int read() throws IOException {
         int character = ahead;
         if (character == '\n') {
             line++;
@@ -118,8 +100,7 @@ public final class Characters {
         } else {
             column++;
         }
-        boolean plain = at < filled && buffer[at] >= ' ' && encoding == Encoding.UTF_8;
-        ahead = plain && !afterReturn && later.isEmpty() ? buffer[at++] : next();
+        ahead = next();
         return character;
     }
 
@@ -132,7 +113,7 @@ public final class Characters {
     }
 
     /** Removes and returns the rest of the line, without its end. */
-    public String restOfLine() throws IOException, MalformedException {
+    public String restOfLine() throws IOException {
         StringBuilder rest = new StringBuilder();
         while (ahead != END && ahead != '\n') {
             rest.appendCodePoint(read());
@@ -144,109 +125,31 @@ public final class Characters {
     }
 
     /** Reads the next character, with one newline for each end of a line. */
-    private int next() throws IOException, MalformedException {
+    private int next() throws IOException {
         return later.isEmpty() ? decoded() : later.remove();
     }
 
-    private int decoded() throws IOException, MalformedException {
-        int character = decode();
+    private int decoded() throws IOException {
+        int character = codePoint();
         if (afterReturn && character == '\n') {
-            character = decode();
+            character = codePoint();
         }
         afterReturn = character == '\r';
         return afterReturn ? '\n' : character;
     }
 
-    private int decode() throws IOException, MalformedException {
-        if (encoding != Encoding.UTF_8) {
-            return utf16();
-        }
-        int first = nextByte();
-        if (first < 0x80) {
-            return first;
-        }
-        int more = first >= 0xf0 && first < 0xf5 ? 3 : first >= 0xe0 ? 2 : first >= 0xc2 ? 1 : 0;
-        if (more == 0 || first >= 0xf5) {
-            throw notUtf8(first);
-        }
-        int character = first & (0x3f >> more);
-        for (int i = 0; i < more; i++) {
-            int next = nextByte();
-            if ((next & 0xc0) != 0x80 || next == END) {
-                throw notUtf8(first);
-            }
-            character = character << 6 | (next & 0x3f);
-        }
-        boolean tooLong = character < (more == 2 ? 0x800 : more == 3 ? 0x10000 : 0);
-        if (tooLong || character > 0x10ffff || surrogate(character)) {
-            throw notUtf8(first);
-        }
-        return character;
-    }
-
-    private int utf16() throws IOException, MalformedException {
+    private int codePoint() throws IOException {
         int first = unit();
-        if (first == END || !surrogate(first)) {
-            return first;
-        }
-        int second = Character.isHighSurrogate((char) first) ? unit() : END;
-        if (second == END || !Character.isLowSurrogate((char) second)) {
-            throw halfCharacter();
-        }
-        return Character.toCodePoint((char) first, (char) second);
+        return Character.isHighSurrogate((char) first)
+                ? Character.toCodePoint((char) first, (char) unit())
+                : first;
     }
 
-    private int unit() throws IOException, MalformedException {
-        int first = nextByte();
-        if (first == END) {
-            return END;
-        }
-        int second = nextByte();
-        if (second == END) {
-            throw halfCharacter();
-        }
-        return encoding == Encoding.UTF_16LE ? second << 8 | first : first << 8 | second;
-    }
-
-    private static boolean surrogate(int character) {
-        return character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE;
-    }
-
-    private MalformedException halfCharacter() {
-        return new MalformedException(
-                line,
-                column,
-                "half a character of UTF-16; was the file cut off, or was text in another encoding"
-                        + " appended? Save the whole file as UTF-8");
-    }
-
-    private MalformedException notUtf8(int first) {
-        String inWindows = new String(new byte[] {(byte) first}, WINDOWS);
-        boolean known = first >= 0x80 && !inWindows.equals("\ufffd");
-        return new MalformedException(
-                line,
-                column,
-                String.format(
-                        Locale.ROOT,
-                        "this is not UTF-8, but an older encoding such as %s; save the file as UTF-8",
-                        known
-                                ? String.format(
-                                        Locale.ROOT,
-                                        "Windows-1252, where the byte %X is '%s'",
-                                        first,
-                                        inWindows)
-                                : "DOS 850"));
-    }
-
-    private int nextByte() throws IOException {
+    private int unit() throws IOException {
         if (at == filled) {
-            filled = in.read(buffer);
             at = 0;
-            if (filled <= 0) {
-                filled = 0;
-                return END;
-            }
+            filled = Math.max(0, in.read(buffer));
         }
-        return buffer[at++] & 0xff;
+        return at < filled ? buffer[at++] : END;
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.text;
 
+import java.nio.charset.CharacterCodingException;
 import dev.anachron.result.InputFiles;
 
 import java.io.ByteArrayInputStream;
@@ -52,6 +53,9 @@ public final class SavedText {
         if (failure instanceof NoSuchFileException) {
             return "there is no such file" + hint(Path.of(path));
         }
+        if (failure instanceof CharacterCodingException) {
+            return "this is not UTF-8; save the file as UTF-8";
+        }
         return failure instanceof AccessDeniedException
                 ? "may not be read by you"
                 : "cannot be read; expected a file";
@@ -90,12 +94,9 @@ public final class SavedText {
                     name + " is larger than " + largestBytes + " bytes; expected " + expected);
         }
         try {
-            Characters characters = new Characters(new ByteArrayInputStream(bytes));
-            StringBuilder text = new StringBuilder(bytes.length);
-            while (characters.peek() != Characters.END) {
-                text.appendCodePoint(characters.read());
-            }
-            return text.toString();
+            return new Characters(new ByteArrayInputStream(bytes)).rest(bytes.length);
+        } catch (CharacterCodingException e) {
+            throw new UnreadableFileException(name + ": " + reason(name, e));
         } catch (MalformedException e) {
             throw new UnreadableFileException(
                     name + ":" + e.line() + ":" + e.column() + ": " + e.what());

@@ -1,4 +1,4 @@
-/** Reads text files in any encoding, and names places and likely spellings in them. */
+/** Reads text files, and names places and likely spellings in them. */
 @NullMarked
 package dev.anachron.text;
 

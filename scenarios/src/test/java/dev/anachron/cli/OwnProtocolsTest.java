@@ -188,7 +188,7 @@ class OwnProtocolsTest {
         }
         Files.write(source, ("// für\n" + pair()).getBytes(StandardCharsets.ISO_8859_1));
         assertThat(anachron("validate", scenario.toString())).isEqualTo(2);
-        assertThat(said).contains("line 1, column 5: this is not UTF-8").contains("'ü'");
+        assertThat(said).contains("this is not UTF-8; save the file as UTF-8");
     }
 
     @Test

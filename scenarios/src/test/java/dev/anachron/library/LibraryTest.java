@@ -56,8 +56,7 @@ class LibraryTest {
         Files.write(latin, "name: x\nstory: caf\u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
         assertMessage(
                 latin,
-                ":2:11: this is not UTF-8, but an older encoding such as Windows-1252, where the byte"
-                        + " E9 is 'é'; save the file as UTF-8");
+                ": this is not UTF-8; save the file as UTF-8");
         assertMessage(
                 Files.createDirectory(folder.resolve("some")),
                 " is a folder; expected a YAML file");
@@ -77,8 +76,7 @@ class LibraryTest {
         Path cut = Files.write(folder.resolve("cut.yaml"), new byte[] {'a', (byte) 0xC3});
         assertMessage(
                 cut,
-                ":1:2: this is not UTF-8, but an older encoding such as Windows-1252, where the byte"
-                        + " C3 is 'Ã'; save the file as UTF-8");
+                ": this is not UTF-8; save the file as UTF-8");
     }
 
     private void assertMessage(Path file, String message) {

@@ -101,6 +101,31 @@ class MeasuredFilesTest {
                 .containsExactly("F/mine.yaml:7:34: 10001 measured values; expected 1 to 10000");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            note,ms/"a/b",1/c,soon   | 4:3: 'soon' cannot be read
+            note,ms/a,1/"b/cd",soon  | 4:5: 'soon' cannot be read
+            note,ms/a,1/soon,soon    | 3:6: 'soon' cannot be read
+            ms,note/1,a/2,"open/3,b  | 3:3: this cell begins with a quotation mark
+            ms,note/1,"a" b/2,c      | 2:3: this cell begins with a quotation mark
+            ms/"12/130"/2            | 2:2:
+            """)
+    void aProblemHasItsLineAndColumn(String rows, String problem) throws Exception {
+        Files.writeString(folder.resolve("rtt.csv"), rows.replace('/', '\n'));
+        assertThat(problems("{ empirical: rtt.csv }"))
+                .anyMatch(one -> one.startsWith("F/rtt.csv:" + problem));
+    }
+
+    @Test
+    void placesAreRightBeyondTheBufferOfTheParser() throws Exception {
+        Files.writeString(
+                folder.resolve("rtt.csv"), "note,ms\n" + "\"a\nbc\",1\n".repeat(5_000) + "d,soon");
+        assertThat(problems("{ empirical: rtt.csv }"))
+                .singleElement()
+                .asString()
+                .startsWith("F/rtt.csv:10002:3: 'soon'");
+    }
+
     /** A register may be called so; only the name of a CSV file means a file. */
     @Test
     void otherThingsMayHaveTheName() {
@@ -135,6 +160,13 @@ class MeasuredFilesTest {
             ms/1/""/3 | 1ms, 3ms | 1 empty cell is skipped
             ms/1/2//3// | 1ms, 2ms, 3ms | 1 empty cell is skipped
             ms//1//2//3 | 1ms, 2ms, 3ms |
+            latency (ms),note/2,ok/3,"seen by tickets/4711, 4712"/2,ok | 2ms, 3ms, 2ms |
+            latency (ms),note/2,"a/b; c/d\te"/3,ok | 2ms, 3ms |
+            note;latency (ms)/"a ""b""//c";1,5/d;2 | 1.5ms, 2ms |
+            seq,"latency/(ms)"/1,5/2,6 | 5ms, 6ms |
+            disk,latency (ms)/a 5" one,2/b,3 | 2ms, 3ms |
+            sep=;/host;ms/a;="1,5"/b; "2" | 1.5ms, 2ms |
+            host  rtt (ms)/a  1.5/b  2 | 1.5ms, 2ms |
             Measured today, at home/a;1,5ms/b;2,5ms | 1.5ms, 2.5ms |
             """)
     void spreadsheetsAreReadAsMeantOrWithANotice(

@@ -17,7 +17,6 @@ class NoticesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             question: Does issue #7 hold?    | 4:11: notice: 'Does issue' has no question mark
-            question: HÃ¤lt es? HÃ¤lt es?    | 4:12: notice: 'Ã¤' was 'ä'
             network: { loss: 1 }             | 4:18: notice: the share '1' is read as 100%
             expect: { availability: 50% ± 1 }   | 4:25: notice: the share '1' is read as 100%
             expect: { availability: "< 101%" }  | 4:25: notice: '101%' is outside the bounds

@@ -46,7 +46,7 @@ class SavedTextTest {
         assertRefused(folder, "is a folder; expected a lab");
         assertRefused(write("lab.yaml", ""), "lab.yaml:1:1: the file is empty; expected a lab");
         assertRefused(write("lab.yaml", LAB), "task.yaml: there is no such file");
-        assertRefused(Files.write(lab, new byte[] {'P', 'K', 3, 4, -1}), "this is not a text file");
+        assertRefused(Files.write(lab, new byte[] {'P', 'K', 3, 4, -1}), "save the file as UTF-8");
         assertRefused(Files.write(lab, new byte[8_000_001]), "is larger than 8000000 bytes");
     }
 

@@ -2,6 +2,9 @@ package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
@@ -33,9 +36,9 @@ class ToldTest {
 
     private static final Sentence FIRST = new Sentence(List.of(
             new Words("No. "),
-            new Blank("client", "", ""),
+            new Blank("client", "", "", ""),
             new Words(" was told an old value "),
-            new Blank("stale-reads", "", "times"),
+            new Blank("stale-reads", "", "time", "times"),
             new Words(".")));
 
     private static final Question OWN = new Question(
@@ -57,7 +60,7 @@ class ToldTest {
                                 new Words("With "),
                                 new Named("lease"),
                                 new Words(" it was "),
-                                new Blank("stale-reads", "lease", ""),
+                                new Blank("stale-reads", "lease", "", ""),
                                 new Words("."))));
         assertThat(told.questions())
                 .containsExactly(
@@ -76,6 +79,41 @@ class ToldTest {
     void whatSpeaksOfOtherVariantsIsLeftOut() throws Exception {
         assertThat(told("local", "log"))
                 .isEqualTo(new Told(List.of(FIRST), "stale-reads", List.of(OWN)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "acknowledged writes, acknowledged write",
+        "changes of leader, change of leader",
+        "Paxos rounds without answers, Paxos round without answers",
+        "writes lost, write lost",
+        "searches, search",
+        "crashes, crash",
+        "caches, cache",
+        "losses, loss",
+        "retries, retry",
+        "ties, tie",
+        "in progress, in progress",
+        "child | children, child",
+        "child|children of lease, child"
+    })
+    void aNounHasItsSingular(String noun, String singular) throws Exception {
+        assertThat(blankWith(noun).singular()).isEqualTo(singular);
+    }
+
+    @Test
+    void aNounHasAtMostTwoForms() throws Exception {
+        assertThat(blankWith("child|children of lease"))
+                .isEqualTo(new Blank("elections", "lease", "child", "children"));
+        assertThatThrownBy(() -> blankWith("child|"))
+                .hasMessageContaining("'child|' is not a singular and a plural");
+    }
+
+    private static Blank blankWith(String noun) throws Exception {
+        String yaml = YAML.substring(YAML.indexOf("duration:"))
+                + "name: noun\nquestion: How many?\nanswer: ['{elections " + noun + "}']\n";
+        Loaded loaded = ScenarioLoader.load(new Source("noun.yaml", yaml), Overrides.NONE);
+        return (Blank) loaded.scenario().told().answer().get(0).parts().get(0);
     }
 
     private static Told told(String... variants) throws Exception {

@@ -27,9 +27,11 @@ public record Sentence(List<Part> parts) {
      *
      * @param name the name of a measure, or {@link #CLIENT} or {@link #SERVER}
      * @param variant the variant; empty for the scenario as written
-     * @param noun the unit in the plural; empty for none
+     * @param singular the noun after 1; empty for none
+     * @param plural the noun after other numbers; empty for none
      */
-    public record Blank(String name, String variant, String noun) implements Part {}
+    public record Blank(String name, String variant, String singular, String plural)
+            implements Part {}
 
     /** The name of a variant. */
     public record Named(String variant) implements Part {}

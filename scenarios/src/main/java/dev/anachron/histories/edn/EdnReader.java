@@ -95,7 +95,7 @@ public final class EdnReader {
     }
 
     /** Skips this character if it is next; returns whether it was. */
-    public boolean skips(char character) throws IOException, MalformedException {
+    public boolean skips(char character) throws IOException {
         skipSpace();
         if (in.peek() != character) {
             return false;
@@ -105,7 +105,7 @@ public final class EdnReader {
     }
 
     /** Skips spaces and comments, and the marks around code in Markdown. */
-    private void skipSpace() throws IOException, MalformedException {
+    private void skipSpace() throws IOException {
         while (true) {
             int next = in.peek();
             if (next == ';' || next == '`' || (json && (next == '#' || next == '/'))) {

@@ -1,5 +1,7 @@
 package dev.anachron.histories.file;
 
+import java.nio.charset.CharacterCodingException;
+import dev.anachron.text.SavedText;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.histories.Format;
@@ -81,6 +83,10 @@ public final class TransactionFile {
             if (source.wasReadTwice()) {
                 findings.throwIfAny();
             }
+        } catch (CharacterCodingException e) {
+            findings.add(0, 0, SavedText.reason(file.name(), e));
+            findings.throwIfAny();
+            return null;
         } catch (IOException | MalformedException e) {
             return null;
         }

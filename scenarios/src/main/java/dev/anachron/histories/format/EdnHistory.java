@@ -68,7 +68,7 @@ public final class EdnHistory {
     }
 
     /** Skips the lines of a log or terminal between events, and such text before an event. */
-    private void skipNoise() throws IOException, MalformedException {
+    private void skipNoise() throws IOException {
         boolean begins = in.column() == 1;
         while (true) {
             while (Character.isWhitespace(in.peek())) {

@@ -151,7 +151,7 @@ public final class PlumeHistory {
         return one;
     }
 
-    private void skipSpaces() throws IOException, MalformedException {
+    private void skipSpaces() throws IOException {
         while (in.peek() == '\t' || Character.isSpaceChar(in.peek())) {
             in.read();
         }

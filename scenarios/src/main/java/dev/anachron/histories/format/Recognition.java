@@ -222,9 +222,6 @@ public record Recognition(Format format, Layout layout) {
                 Pattern.compile("^[^{\\n]*[: ,\"](type|process|f|value)\"?[ :][^{\\n]*}"),
                 "this begins in the middle of an event. Was the beginning cut off? Take the whole file");
         others.put(
-                Pattern.compile("^JEPSEN"),
-                "this is Jepsen's own copy of a test; check the history.edn that lies beside it");
-        others.put(
                 Pattern.compile(
                         "^\\{\\s*:(valid\\?|stats|perf|timeline|exceptions|workload|results|clock|linear)\\s"),
                 "these are the results of a Jepsen test; check the history.edn that lies beside them");

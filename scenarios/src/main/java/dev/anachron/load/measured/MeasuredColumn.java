@@ -6,7 +6,6 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Scalar;
-import dev.anachron.text.Lookalikes;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import java.math.BigDecimal;
@@ -26,15 +25,13 @@ import org.jspecify.annotations.Nullable;
  * heading, which may name the unit, other columns, quoted cells and decimal commas.
  */
 final class MeasuredColumn {
-    private static final Pattern SEPARATOR = Pattern.compile("\"?sep=(.)\"?");
-    private static final Pattern CELL = Pattern.compile("\\s*=?\"(.*)\"\\s*");
     private static final Pattern NUMBER = Pattern.compile("[-+]?[\\d.,]*\\d(?:[eE][-+]?\\d{1,2})?");
     /**
      * The form of values, and of marks for missing ones. A first row in any other form is a
      * heading.
      */
     private static final Pattern VALUE = Pattern.compile(
-            "(?i)[-+<>~≈]?\\d.*|.*[.,]\\d.*"
+            "(?is)[-+<>~≈]?\\d.*|.*[.,]\\d.*"
                     + "|.*\\d\\s*(?:ns|us|µs|ms|s)\\b.*|\\W*|(?:time[ds]?[ -]?out|lost|loss|failed|failure|error"
                     + "|dropped|unreachable|n/?a|nan|null|nil|none|inf|infinity|true|false|#n/a|#[a-z/0]+[!?])");
 
@@ -43,16 +40,7 @@ final class MeasuredColumn {
     private static final Pattern OURS =
             Pattern.compile("(?i).*(latenc|latenz|rtt|round.?trip|delay|duration|ping|elapsed).*");
 
-    private static final String SPACES = " ";
-
-    /** Spaces between columns, but not those before a unit. */
-    private static final Pattern GAP =
-            Pattern.compile("(?<! ) ++(?![(\\[]|(?:ns|us|µs|ms|s)(?: |$))");
-
     private static final Pattern EXPONENT = Pattern.compile("[-+]?\\d*+\\.?\\d*+[eE].*");
-
-    /** The separator is found in this many lines. */
-    private static final int SAMPLED_LINES = 20_000;
 
     /** The columns with values are found in this many rows. */
     private static final int SAMPLED_ROWS = 200;
@@ -68,117 +56,17 @@ final class MeasuredColumn {
     /** The lines that have nothing but empty cells. */
     private final List<Row> emptyRows = new ArrayList<>();
 
-    /** The cells of a line that is not empty, with its number. */
-    private record Row(int line, String written, List<String> cells) {
-        String cell(int index) {
-            return index < cells.size() ? cells.get(index) : "";
-        }
-
-        /** The index of the first cell with text outside the column of values. */
-        int labelIndex(int column) {
-            int index = 0;
-            while (index < cells.size() && (index == column || cell(index).isEmpty())) {
-                index++;
-            }
-            return index;
-        }
-
-        SourcePosition place(String path, int index) {
-            String cell = cell(index);
-            return new SourcePosition(path, line, 1 + Math.max(0, written.indexOf(cell)));
-        }
-    }
-
     MeasuredColumn(String path, String text, Choice choice, Problems problems) {
         this.choice = choice;
         this.path = path;
         this.problems = problems;
-        List<String> lines = text.lines().toList();
-        String separator = separator(lines.subList(0, Math.min(lines.size(), SAMPLED_LINES)));
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            List<String> cells = cells(line, separator);
-            boolean said = SEPARATOR.matcher(line.strip()).matches() || line.startsWith("```");
-            if (!said && cells.stream().anyMatch(cell -> !cell.isEmpty())) {
-                rows.add(new Row(i + 1, line, cells));
-            } else if (!said && !line.startsWith("#")) {
-                emptyRows.add(new Row(i + 1, line, cells));
+        for (Row row : CsvRows.of(path, text, problems)) {
+            if (filled(row) > 0) {
+                rows.add(row);
+            } else if (!row.written().startsWith("#")) {
+                emptyRows.add(row);
             }
         }
-    }
-
-    /**
-     * The separator: the one that the first line declares for spreadsheets, or the one found
-     * between cells; empty if there is only one column.
-     */
-    private static String separator(List<String> lines) {
-        Matcher said = SEPARATOR.matcher(lines.isEmpty() ? "" : lines.get(0).strip());
-        if (said.matches()) {
-            return said.group(1);
-        }
-        for (String separator : List.of("\t", ";")) {
-            if (separates(separator, lines)) {
-                return separator;
-            }
-        }
-        // A comma may be a decimal one. Then it is between digits in every row.
-        boolean between =
-                lines.stream().anyMatch(line -> line.replaceAll("\\d,\\d", "").contains(","));
-        return between ? "," : hasColumnsBetweenSpaces(lines) ? SPACES : "";
-    }
-
-    /** All lines must have the same number of columns, since a space may also group thousands. */
-    private static boolean hasColumnsBetweenSpaces(List<String> lines) {
-        List<String> rows = lines.stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .toList();
-        List<Integer> widths =
-                rows.stream().map(line -> cells(line, SPACES).size()).distinct().toList();
-        return widths.size() == 1
-                && widths.get(0) > 1
-                && rows.stream().noneMatch(line -> line.contains("\""))
-                && Quantities.unitOf(cells(rows.get(rows.size() - 1), SPACES).get(1))
-                        .isEmpty();
-    }
-
-    /** A sign is part of a note if another separator is in all lines that have it, and in more. */
-    private static boolean separates(String sign, List<String> lines) {
-        List<String> with = linesWith(sign, lines);
-        List<String> withoutDecimals =
-                with.stream().map(line -> line.replaceAll("\\d,\\d", "")).toList();
-        return !with.isEmpty()
-                && Stream.of(";", ",")
-                        .noneMatch(other -> linesWith(other, withoutDecimals).size() == with.size()
-                                && linesWith(other, lines).size() > with.size());
-    }
-
-    private static List<String> linesWith(String sign, List<String> lines) {
-        return lines.stream()
-                .filter(line -> line.contains(sign) && cells(line.strip(), sign).size() > 1)
-                .toList();
-    }
-
-    private static List<String> cells(String line, String separator) {
-        if (separator.equals(SPACES)) {
-            return line.startsWith("#")
-                    ? List.of()
-                    : List.of(GAP.split(Lookalikes.meant(line).strip()));
-        }
-        List<String> cells = new ArrayList<>();
-        int begin = 0;
-        boolean quoted = false;
-        for (int i = 0; i <= line.length(); i++) {
-            boolean end = i == line.length();
-            quoted ^= !end && line.charAt(i) == '"';
-            if (end || (!quoted && line.startsWith(separator, i) && !separator.isEmpty())) {
-                String cell = line.substring(begin, i);
-                Matcher inQuotes = CELL.matcher(cell);
-                String text = inQuotes.matches() ? inQuotes.group(1).replace("\"\"", "\"") : cell;
-                cells.add(Lookalikes.meant(text).strip());
-                begin = i + 1;
-            }
-        }
-        return cells;
     }
 
     /**
@@ -195,7 +83,7 @@ final class MeasuredColumn {
         }
         Row sample = completeRow(first);
         first = withRowsThatLackValues(first);
-        Row heading = first == 0 ? null : rows.get(first - 1);
+        Row heading = first == 0 ? null : rows.get(first - 1).unwrapped();
         int column = column(heading, sample);
         if (column < 0) {
             return List.of();
@@ -224,7 +112,7 @@ final class MeasuredColumn {
             String cell = style.plain(row.cell(column));
             SourcePosition place = row.place(path, column);
             boolean number = NUMBER.matcher(cell).matches();
-            if (!number && row.cells().size() == 1 && cells(cell, SPACES).size() > 2) {
+            if (!number && row.cells().size() == 1 && CsvRows.betweenSpaces(cell).size() > 2) {
                 problems.add(
                         place,
                         Text.quoted(cell)
@@ -431,7 +319,7 @@ final class MeasuredColumn {
             problems.add(
                     first.place(path, 0),
                     "this line ends before the column " + Text.quoted(choice.column)
-                            + "; expected each row on one line");
+                            + "; expected a cell for every heading");
             return -1;
         }
         problems.add(

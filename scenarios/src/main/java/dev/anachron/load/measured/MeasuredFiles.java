@@ -67,7 +67,7 @@ public final class MeasuredFiles {
                 entry.place(),
                 entry.key(),
                 measured && named
-                        ? values((Scalar) value, new MeasuredColumn.Choice("", ""))
+                        ? values((Scalar) value, "", "")
                         : inline(value));
     }
 
@@ -92,15 +92,14 @@ public final class MeasuredFiles {
         }
         return values(
                 name,
-                new MeasuredColumn.Choice(
-                        fields.read("unit", Names.oneOf(UNITS), ""),
-                        fields.read("column", String::strip, "")));
+                fields.read("unit", Names.oneOf(UNITS), ""),
+                fields.read("column", String::strip, ""));
     }
 
-    private Tree values(Scalar name, MeasuredColumn.Choice choice) {
+    private Tree values(Scalar name, String unit, String column) {
         try {
             String path = source.pathBeside(String.valueOf(name.text()), "a CSV file");
-            return values(name, path, choice);
+            return read(name, path, unit, column);
         } catch (UnreadableFileException e) {
             problems.add(
                     name.place(),
@@ -109,8 +108,10 @@ public final class MeasuredFiles {
         }
     }
 
-    private Tree values(Scalar name, String path, MeasuredColumn.Choice choice)
+    /** The values of a file. It is public so that the engine for browsers can leave it out. */
+    public Tree read(Scalar name, String path, String unit, String column)
             throws UnreadableFileException {
+        MeasuredColumn.Choice choice = new MeasuredColumn.Choice(unit, column);
         LargeFile.Version version = LargeFile.Version.of(path, choice);
         LargeFile known = LargeFile.known(version);
         if (known != null) {

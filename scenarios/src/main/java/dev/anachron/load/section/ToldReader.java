@@ -256,7 +256,7 @@ public final class ToldReader {
         }
     }
 
-    private Part part(SourcePosition place, Matcher content) {
+    private Part part(SourcePosition place, Matcher content) throws Malformed {
         String name = content.group(1);
         String variant = content.group(2) == null ? "" : variant(place, content.group(2));
         String noun = content.group(3) == null ? "" : content.group(3);
@@ -277,10 +277,10 @@ public final class ToldReader {
     }
 
     /** A value, whose variant may also follow the noun: {@code {stale-reads old values of lease}}. */
-    private Blank blank(SourcePosition place, String name, @Nullable String variant, String noun) {
+    private Blank blank(SourcePosition place, String name, @Nullable String variant, String noun) throws Malformed {
         Matcher after = VARIANT_LAST.matcher(noun);
         if (variant == null && after.matches() && variants.contains(after.group(2))) {
-            return new Blank(name, own(after.group(2)), after.group(1).strip());
+            return withNoun(name, own(after.group(2)), after.group(1).strip());
         }
         String last = noun.substring(noun.lastIndexOf(' ') + 1);
         String meant = after.matches() ? Nearest.of(last, variants) : last;
@@ -292,7 +292,20 @@ public final class ToldReader {
                             + "; for the number of a variant, write {"
                             + name + " of " + meant + "}");
         }
-        return new Blank(name, variant == null ? "" : variant, noun);
+        return withNoun(name, variant == null ? "" : variant, noun);
+    }
+
+    /** The noun is a plural, or has both forms: {@code child|children}. */
+    private static Blank withNoun(String name, String variant, String noun) throws Malformed {
+        if (!noun.contains("|")) {
+            return new Blank(name, variant, Singular.of(noun), noun);
+        }
+        String[] forms = noun.split("\\|", -1);
+        if (forms.length != 2 || forms[0].isBlank() || forms[1].isBlank()) {
+            throw new Malformed(Text.quoted(noun)
+                    + " is not a singular and a plural; expected for example child|children");
+        }
+        return new Blank(name, variant, forms[0].strip(), forms[1].strip());
     }
 
     private String variant(SourcePosition place, String name) {

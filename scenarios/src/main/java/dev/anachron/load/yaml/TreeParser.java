@@ -2,7 +2,6 @@ package dev.anachron.load.yaml;
 
 import dev.anachron.load.yaml.KeyPath.Role;
 import dev.anachron.load.yaml.Tree.Entry;
-import dev.anachron.text.Garbled;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -135,26 +134,14 @@ public final class TreeParser {
         String text = source.text();
         int line = 1;
         int column = 1;
-        boolean intact = true; // one notice is enough for all garbled characters
         for (int i = 0; i < text.length(); ) {
             int character = text.codePointAt(i);
             if (!printable(character) && !(i == 0 && character == 0xFEFF)) {
                 problems.add(
                         place(source, fixed, line, column),
                         "the character " + Unicode.name(character)
-                                + " is not allowed; expected printable text in UTF-8"
-                                + (character == 0
-                                        ? "; was UTF-16 appended, as PowerShell's >> does?"
-                                        : ""));
+                                + " is not allowed; expected printable text in UTF-8");
                 return false;
-            }
-            String garbled = intact && character >= 0x80 ? Garbled.at(text, i) : "";
-            if (!garbled.isEmpty()) {
-                problems.notice(
-                        place(source, fixed, line, column),
-                        "'" + garbled + "' was '" + Garbled.original(garbled)
-                                + "' before the file was read in one encoding and saved in another");
-                intact = false;
             }
             line += character == '\n' ? 1 : 0;
             column = character == '\n' ? 1 : column + 1;

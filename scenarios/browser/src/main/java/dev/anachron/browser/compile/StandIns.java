@@ -1,8 +1,12 @@
 package dev.anachron.browser.compile;
 
 import dev.anachron.base.PureMath;
+import dev.anachron.load.measured.MeasuredFiles;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.store.TraceStores;
+import dev.anachron.text.SavedText;
+import dev.anachron.text.UnreadableFileException;
 import dev.anachron.trace.TraceStore;
 
 import java.io.ByteArrayInputStream;
@@ -175,6 +179,19 @@ public final class StandIns {
     @InsteadOf(type = OwnProtocols.class, method = "inUse", isStatic = true)
     public static List<Path> inUse() {
         return List.of();
+    }
+
+    /** Nor files that a scenario names, so the engine needs no decoder and no reader of CSV. */
+    @InsteadOf(type = SavedText.class, method = "read", isStatic = true)
+    public static String read(String path, String expected) throws UnreadableFileException {
+        throw new UnreadableFileException(path + ": a page cannot read files");
+    }
+
+    @InsteadOf(type = MeasuredFiles.class, method = "read")
+    public static Tree read(
+            MeasuredFiles files, Tree.Scalar name, String path, String unit, String column)
+            throws UnreadableFileException {
+        throw new UnreadableFileException(path + ": a page cannot read files");
     }
 
     @InsteadOf(type = TraceStores.class, method = "store")
