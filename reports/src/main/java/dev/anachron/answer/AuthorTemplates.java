@@ -111,8 +111,7 @@ public final class AuthorTemplates {
                 .filter(measured -> Double.isFinite(measured.value()))
                 .filter(measured -> !counted || measured.value() != 0)
                 .map(measured -> new Part(
-                        text(measured, blank),
-                        counts && measured.value() > 0 ? "wrong" : ""));
+                        text(measured, blank), counts && measured.value() > 0 ? "wrong" : ""));
     }
 
     private static String text(Measured measured, Blank blank) {

@@ -1,16 +1,16 @@
 package dev.anachron.plugin;
 
-import java.nio.charset.CharacterCodingException;
-import dev.anachron.text.SavedText;
 import dev.anachron.program.process.TemporaryFolders;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.SavedText;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.anachron.text;
 
-import java.nio.charset.CharacterCodingException;
 import dev.anachron.result.InputFiles;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -54,9 +54,7 @@ class LibraryTest {
     void unreadableFilesAreNamed() throws Exception {
         Path latin = folder.resolve("latin.yaml");
         Files.write(latin, "name: x\nstory: caf\u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertMessage(
-                latin,
-                ": this is not UTF-8; save the file as UTF-8");
+        assertMessage(latin, ": this is not UTF-8; save the file as UTF-8");
         assertMessage(
                 Files.createDirectory(folder.resolve("some")),
                 " is a folder; expected a YAML file");
@@ -74,9 +72,7 @@ class LibraryTest {
     @Test
     void aFileThatEndsInTheMiddleOfACharacterIsNotUtf8() throws Exception {
         Path cut = Files.write(folder.resolve("cut.yaml"), new byte[] {'a', (byte) 0xC3});
-        assertMessage(
-                cut,
-                ": this is not UTF-8; save the file as UTF-8");
+        assertMessage(cut, ": this is not UTF-8; save the file as UTF-8");
     }
 
     private void assertMessage(Path file, String message) {

@@ -43,13 +43,29 @@ class CharactersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"windows-1252, Größe", "windows-1251, да", "GBK, 延迟", "UTF-16LE, 2ms", "UTF-16BE, 2ms", "UTF-16LE, Größe"})
+    @CsvSource({
+        "windows-1252, Größe",
+        "windows-1251, да",
+        "GBK, 延迟",
+        "UTF-16LE, 2ms",
+        "UTF-16BE, 2ms",
+        "UTF-16LE, Größe"
+    })
     void anotherEncodingIsRefused(String encoding, String text) {
         assertRefused(text.getBytes(Charset.forName(encoding)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"C080", "61EDA080", "6161C3", "FFFE61003DD86100", "FFFE61003DD8", "FFFE610061", "610AFFFE6100"})
+    @ValueSource(
+            strings = {
+                "C080",
+                "61EDA080",
+                "6161C3",
+                "FFFE61003DD86100",
+                "FFFE61003DD8",
+                "FFFE610061",
+                "610AFFFE6100"
+            })
     void whatIsNoCharacterIsRefused(String bytes) {
         assertRefused(HexFormat.of().parseHex(bytes));
     }

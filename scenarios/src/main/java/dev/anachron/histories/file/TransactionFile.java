@@ -1,7 +1,5 @@
 package dev.anachron.histories.file;
 
-import java.nio.charset.CharacterCodingException;
-import dev.anachron.text.SavedText;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.histories.Format;
@@ -16,8 +14,10 @@ import dev.anachron.histories.format.Recognition;
 import dev.anachron.histories.transaction.TransactionEvents;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

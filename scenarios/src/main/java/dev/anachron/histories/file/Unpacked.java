@@ -1,12 +1,12 @@
 package dev.anachron.histories.file;
 
-import java.nio.charset.StandardCharsets;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
@@ -42,7 +42,9 @@ final class Unpacked {
                 throw new MalformedException(1, 1, other.getValue());
             }
         }
-        return head.startsWith(GZIP) ? new BufferedInputStream(new GZIPInputStream(in, HEAD), HEAD) : in;
+        return head.startsWith(GZIP)
+                ? new BufferedInputStream(new GZIPInputStream(in, HEAD), HEAD)
+                : in;
     }
 
     /** The beginning of the text. The stream can be read again from the start. */

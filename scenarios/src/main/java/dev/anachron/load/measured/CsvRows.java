@@ -50,7 +50,8 @@ final class CsvRows {
         String text = saved.endsWith("\n") ? saved : saved + "\n";
         char separator = separator(text);
         List<Row> rows = new ArrayList<>();
-        JsonParser parser = FACTORY.createParser(context(separator == ' ' ? NONE : separator), text);
+        JsonParser parser =
+                FACTORY.createParser(context(separator == ' ' ? NONE : separator), text);
         try (parser) {
             int begin = 0;
             while (parser.nextToken() == JsonToken.START_ARRAY) {
@@ -107,7 +108,8 @@ final class CsvRows {
 
     /** The separator that the first line declares for spreadsheets, or the one between cells. */
     private static char separator(String text) {
-        Matcher declared = DECLARED.matcher(text.substring(0, text.indexOf('\n')).strip());
+        Matcher declared =
+                DECLARED.matcher(text.substring(0, text.indexOf('\n')).strip());
         if (declared.matches()) {
             return declared.group(1).charAt(0);
         }

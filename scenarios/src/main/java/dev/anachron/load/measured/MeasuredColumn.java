@@ -112,7 +112,9 @@ final class MeasuredColumn {
             String cell = style.plain(row.cell(column));
             SourcePosition place = row.place(path, column);
             boolean number = NUMBER.matcher(cell).matches();
-            if (!number && row.cells().size() == 1 && CsvRows.betweenSpaces(cell).size() > 2) {
+            if (!number
+                    && row.cells().size() == 1
+                    && CsvRows.betweenSpaces(cell).size() > 2) {
                 problems.add(
                         place,
                         Text.quoted(cell)

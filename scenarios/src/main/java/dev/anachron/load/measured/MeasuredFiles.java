@@ -66,9 +66,7 @@ public final class MeasuredFiles {
         return new Entry(
                 entry.place(),
                 entry.key(),
-                measured && named
-                        ? values((Scalar) value, "", "")
-                        : inline(value));
+                measured && named ? values((Scalar) value, "", "") : inline(value));
     }
 
     private Tree inline(Tree tree) {

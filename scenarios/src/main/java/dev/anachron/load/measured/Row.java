@@ -1,6 +1,7 @@
 package dev.anachron.load.measured;
 
 import dev.anachron.text.SourcePosition;
+
 import java.util.List;
 
 /**
@@ -26,7 +27,10 @@ record Row(int line, String written, List<String> cells, List<Integer> starts) {
     /** The row with spaces for the line breaks in its cells. */
     Row unwrapped() {
         return new Row(
-                line, written, cells.stream().map(cell -> cell.replace('\n', ' ')).toList(), starts);
+                line,
+                written,
+                cells.stream().map(cell -> cell.replace('\n', ' ')).toList(),
+                starts);
     }
 
     SourcePosition place(String path, int index) {

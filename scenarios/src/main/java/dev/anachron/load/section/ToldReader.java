@@ -277,7 +277,8 @@ public final class ToldReader {
     }
 
     /** A value, whose variant may also follow the noun: {@code {stale-reads old values of lease}}. */
-    private Blank blank(SourcePosition place, String name, @Nullable String variant, String noun) throws Malformed {
+    private Blank blank(SourcePosition place, String name, @Nullable String variant, String noun)
+            throws Malformed {
         Matcher after = VARIANT_LAST.matcher(noun);
         if (variant == null && after.matches() && variants.contains(after.group(2))) {
             return withNoun(name, own(after.group(2)), after.group(1).strip());
