@@ -41,7 +41,7 @@ final class Compiled implements AutoCloseable {
         SourceText(Path source) throws IOException, UnusableProtocolException {
             super(source.toUri(), Kind.SOURCE);
             try (InputStream in = Files.newInputStream(source)) {
-                this.text = new Characters(in).rest(Integer.MAX_VALUE);
+                this.text = new Characters(in).all();
             } catch (CharacterCodingException e) {
                 throw new UnusableProtocolException(source, SavedText.reason(source.toString(), e));
             } catch (MalformedException e) {

@@ -53,12 +53,21 @@ public final class Characters {
         return new Characters(new StringReader(text), text.length() + 1, line, column);
     }
 
-    /** Removes and returns the rest of the text, or at most this many characters of it. */
-    public String rest(int most) throws IOException, MalformedException {
+    /** Removes and returns the whole text, which must have no zero. */
+    public String all() throws IOException, MalformedException {
+        return take(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    /** Removes and returns the first characters of a history, whose values may have zeros. */
+    public String beginning(int most) throws IOException, MalformedException {
+        return take(most, 2);
+    }
+
+    private String take(int most, int withoutZero) throws IOException, MalformedException {
         StringBuilder rest = new StringBuilder();
         while (ahead != END && rest.length() < most) {
             // UTF-16 without its mark is valid UTF-8 with many zeros.
-            if (ahead == 0) {
+            if (ahead == 0 && rest.length() < withoutZero) {
                 throw new MalformedException(
                         line,
                         column,

@@ -94,7 +94,7 @@ public final class SavedText {
                     name + " is larger than " + largestBytes + " bytes; expected " + expected);
         }
         try {
-            return new Characters(new ByteArrayInputStream(bytes)).rest(bytes.length);
+            return new Characters(new ByteArrayInputStream(bytes)).all();
         } catch (CharacterCodingException e) {
             throw new UnreadableFileException(name + ": " + reason(name, e));
         } catch (MalformedException e) {

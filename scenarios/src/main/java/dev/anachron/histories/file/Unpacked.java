@@ -50,7 +50,7 @@ final class Unpacked {
     /** The beginning of the text. The stream can be read again from the start. */
     static String beginning(InputStream in) throws IOException, MalformedException {
         in.mark(READ_AHEAD);
-        String beginning = new Characters(in).rest(HEAD);
+        String beginning = new Characters(in).beginning(HEAD);
         in.reset();
         return beginning;
     }
