@@ -14,8 +14,10 @@ import dev.anachron.histories.format.Recognition;
 import dev.anachron.histories.transaction.TransactionEvents;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,10 @@ public final class TransactionFile {
             if (source.wasReadTwice()) {
                 findings.throwIfAny();
             }
+        } catch (CharacterCodingException e) {
+            findings.add(0, 0, SavedText.reason(file.name(), e));
+            findings.throwIfAny();
+            return null;
         } catch (IOException | MalformedException e) {
             return null;
         }
