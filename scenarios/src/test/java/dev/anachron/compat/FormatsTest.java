@@ -1,12 +1,12 @@
 package dev.anachron.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.anachron.load.stored.StoredScenario;
 
 import dev.anachron.cli.Ran;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.stored.StoredScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,8 @@ class FormatsTest {
             assertThat(all).hasSizeGreaterThan(70);
             for (Path file : all) {
                 ScenarioLoader.load(
-                        StoredScenario.of(new Source(file.toString(), Files.readString(file))), Overrides.NONE);
+                        StoredScenario.of(new Source(file.toString(), Files.readString(file))),
+                        Overrides.NONE);
             }
         }
     }

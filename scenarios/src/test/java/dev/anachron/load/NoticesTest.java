@@ -3,7 +3,6 @@ package dev.anachron.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anachron.scenario.Setup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,10 +88,6 @@ class NoticesTest {
         assertThatThrownBy(() -> load(
                         "cluster: { system: zookeeper, nodes: 3, settings: { sync-limt: 1s } }"))
                 .hasMessageContaining("did you mean 'sync-limit'?");
-    }
-
-    private static Setup setup(Loaded loaded) {
-        return loaded.scenario().variants().get(0).setup();
     }
 
     private static Loaded load(String lines, String... sets) throws InvalidScenarioException {

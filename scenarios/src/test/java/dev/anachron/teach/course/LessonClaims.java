@@ -68,7 +68,7 @@ final class LessonClaims {
                     new Claim(
                             "If the last write wins",
                             "last-write-wins",
-                            (run, text) -> text.contains(", " + lostItems(run) + " item"))),
+                            (run, text) -> text.contains(", and " + lostItems(run) + " item"))),
             lesson(
                     "comment-thread",
                     happens("saw the answer", "replicas", LessonClaims::missesTheQuestion),
