@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The files that earlier releases wrote. They are packed, which keeps them unchanged. */
+/** Samples of the stored formats. They are packed, which keeps them unchanged. */
 public final class Archives {
     static final Path ALL = Path.of("src/test/resources/dev/anachron/compat");
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What ran in an earlier release still runs, with a notice if it may be a mistake. */
+/** A doubtful scenario runs, with a notice. */
 class NoticesTest {
     private static final String RAFT = "cluster: { protocol: raft, nodes: 3 }\n";
 

@@ -7,7 +7,7 @@ import dev.anachron.base.Description;
  * message, and a machine without power sends none. Only nodes that {@linkplain Node#watchesConnections ask for it} get it.
  *
  * <p>A shorter timeout after a crash would be wrong behind a partition. Nodes ask only if a
- * profile or setting says so, so other runs keep their hashes.
+ * profile or setting says so.
  */
 public record ConnectionClosed() implements Message {
     @Override

@@ -9,7 +9,6 @@
  * counts as a failure, since a slow cluster may be correct.
  *
  * <p>Outside a hunt, an exception in a node stops the simulation unless the scenario has {@code on-exception: crash}.
- * Existing scenarios thus keep their exit codes.
  */
 @NullMarked
 package dev.anachron.search.hunt;
