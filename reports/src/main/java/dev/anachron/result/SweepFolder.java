@@ -138,7 +138,10 @@ public final class SweepFolder implements AutoCloseable {
                         + changed.get() + " has changed since it began; undo the change, remove "
                         + named.resolve(UNFINISHED) + ", or choose another --out");
             }
-            if (!begun.isLike(design)) {
+            // A migration may change the cells of a sweep whose runs are made again anyway.
+            if (isOfThisVersion(begun)
+                    ? !begun.isLike(design)
+                    : !begun.command().equals(design.command())) {
                 throw new CannotWriteException("the unfinished sweep in " + named
                         + " is another one: " + begun.command() + " of Anachron "
                         + begun.version() + "; choose another --out");

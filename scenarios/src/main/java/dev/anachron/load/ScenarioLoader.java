@@ -349,8 +349,7 @@ public final class ScenarioLoader {
         if (source.file() && root.find("written-for") == null) {
             LessonValues.notice(root, problems);
         }
-        List<String> notices = new ArrayList<>(
-                source.rewritten() == null ? List.of() : source.rewritten().notices());
+        List<String> notices = new ArrayList<>(source.notices());
         notices.addAll(problems.notices());
         List<Ineffective.Undone> undone =
                 new Ineffective(overrides.sets(), this::withOnly).find(root, selected);

@@ -42,6 +42,11 @@ public record Source(
         return new Source(path, SavedText.read(path, expected), true);
     }
 
+    /** What a migration has changed. */
+    public List<String> notices() {
+        return rewritten == null ? List.of() : rewritten.notices();
+    }
+
     /** Reads a file that this one names. */
     public Source beside(String other, String expected) throws UnreadableFileException {
         return read(pathBeside(other, expected), expected);

@@ -173,11 +173,13 @@ public final class SweepLoader {
 
     /** The notices of all loaded combinations; a few, if they are many. */
     public List<String> notices() {
-        return Stream.concat(
+        return Stream.of(
+                        source.notices().stream(),
                         found.notices(written).stream()
                                 .distinct()
                                 .limit(mostNotices + FURTHER_NOTICES),
                         aboutVariants.stream())
+                .flatMap(notices -> notices)
                 .toList();
     }
 }

@@ -80,7 +80,7 @@ class GuessesTest {
             """)
     void theMessageIsShortAndDoesNotGuess(String line, String advice) throws IOException {
         Files.writeString(folder.resolve("two.csv"), "1,7,4096\n2,3,4096\n");
-        Files.writeString(folder.resolve("cut.csv"), "id,note,rtt\n1,\"a\nb\",3\n");
+        Files.writeString(folder.resolve("cut.csv"), "id,note,rtt\n1,2ms\n");
         Ran ran = Ran.of("validate", file(line));
         String said = (ran.out() + ran.err()).replace(folder.toString(), "");
         assertThat(said).contains(advice).doesNotContain("did you mean");

@@ -101,6 +101,30 @@ class StoredMistakesTest {
     }
 
     @Test
+    void theUnfinishedSweepIsBegunAgain() throws IOException {
+        Path sweep = Archives.unpacked("mistakes", "sweep", folder);
+        Path fresh = folder.resolve("fresh");
+        int code = Ran.of(words("sweep", result, "--seeds", "1..2", "--out", fresh))
+                .code();
+        // The design has the command, and so the path of the scenario.
+        Path design = sweep.resolve("unfinished/design.json");
+        String command = Files.readAllLines(fresh.resolve("summary.json")).stream()
+                .filter(line -> line.contains("\"command\""))
+                .findFirst()
+                .orElseThrow();
+        Files.write(
+                design,
+                Files.readAllLines(design).stream()
+                        .map(line -> line.contains("\"command\"") ? command : line)
+                        .toList());
+
+        Ran ran = ran(code, "sweep", result, "--seeds", "1..2", "--resume", "--out", sweep);
+        assertThat(ran.err()).contains("Anachron 0.1.0 began this sweep", "names an unknown timer");
+        assertThat(sweep.resolve("sweep.jsonl"))
+                .hasSameTextualContentAs(fresh.resolve("sweep.jsonl"));
+    }
+
+    @Test
     void aFileWithTheHeaderIsMigratedWhereverItLies() throws IOException {
         Path copy = copyOfScenario();
         String text = Files.readString(copy);

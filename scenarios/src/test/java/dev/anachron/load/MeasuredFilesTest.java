@@ -166,6 +166,8 @@ class MeasuredFilesTest {
             seq,"latency/(ms)"/1,5/2,6 | 5ms, 6ms |
             disk,latency (ms)/a 5" one,2/b,3 | 2ms, 3ms |
             sep=;/host;ms/a;="1,5"/b; "2" | 1.5ms, 2ms |
+            host,sent,rtt (ms)/="Paris, FR",10,1.5/\u00a0"Rome, IT",10,2 | 1.5ms, 2ms |
+            "Prod" pings, March/# ping -c 2, "fast" mode/host,ms/a,1/b,2 | 1ms, 2ms |
             host  rtt (ms)/a  1.5/b  2 | 1.5ms, 2ms |
             Measured today, at home/a;1,5ms/b;2,5ms | 1.5ms, 2.5ms |
             """)

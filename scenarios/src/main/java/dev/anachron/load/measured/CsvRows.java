@@ -33,6 +33,14 @@ final class CsvRows {
     /** A formula that keeps a spreadsheet from converting a text. */
     private static final Pattern FORMULA = Pattern.compile("^=\"(.*)\"$");
 
+    /** Comments and titles at the top, whose quotation marks enclose no cell. */
+    private static final Pattern TITLES =
+            Pattern.compile("(?:(?:#.*+|\"[^\"\n]*+\" *+[^,;\t\"\n].*+)\n){1,100}");
+
+    /** What may stand before a quoted cell: special spaces, and the sign of a formula. */
+    private static final Pattern BEFORE_QUOTE =
+            Pattern.compile("(?m)(?<=^|[,;\t])[ \u00a0\u202f\u3000]*+=?(?=\")");
+
     /** Spaces between columns, but not those before a unit. */
     private static final Pattern GAP =
             Pattern.compile("(?<! ) ++(?![(\\[]|(?:ns|us|µs|ms|s)(?: |$))");
@@ -51,7 +59,7 @@ final class CsvRows {
         char separator = separator(text);
         List<Row> rows = new ArrayList<>();
         JsonParser parser =
-                FACTORY.createParser(context(separator == ' ' ? NONE : separator), text);
+                FACTORY.createParser(context(separator == ' ' ? NONE : separator), standard(text));
         try (parser) {
             int begin = 0;
             while (parser.nextToken() == JsonToken.START_ARRAY) {
@@ -71,6 +79,16 @@ final class CsvRows {
                             + " quotation marks around the whole cell, and doubled ones within it");
             return List.of();
         }
+    }
+
+    /** The text with its quotation marks where CSV has them. Every character keeps its place. */
+    private static String standard(String text) {
+        Matcher titles = TITLES.matcher(text);
+        int end = titles.lookingAt() ? titles.end() : 0;
+        return text.substring(0, end).replace('"', '\'')
+                + BEFORE_QUOTE
+                        .matcher(text.substring(end))
+                        .replaceAll(found -> " ".repeat(found.group().length()));
     }
 
     private static ObjectReadContext context(char separator) {

@@ -29,7 +29,7 @@ public final class StoredScenario {
     private static final String VARIANTS = "variants";
 
     /** The sections of a variant that a migration can change. */
-    private static final List<String> SECTIONS =
+    static final List<String> SECTIONS =
             List.of("cluster", "clients", "script", "faults", "expect");
 
     private StoredScenario() {}
@@ -43,12 +43,13 @@ public final class StoredScenario {
     public static Source of(Source source) {
         if (ScenarioHeader.namesFormat(source.text())
                 || !(TreeParser.parse(source, new Problems()) instanceof Mapping stored)
-                || problems(source, stored).isEmpty()) {
+                || (stored.find("sweep") == null && problems(source, stored).isEmpty())) {
             return source;
         }
         Problems notices = new Problems();
         Mapping today = withVariants(stored.without(LENIENT), notices);
         today = withoutLateQuestions(today, problems(source, today), notices);
+        today = new StoredVariation(stored, today).migrated(notices);
         if (today.equals(stored)) {
             return source;
         }
@@ -72,7 +73,7 @@ public final class StoredScenario {
     /** Migrates each variant alone. Where its changes no longer lead to the result, it replaces the whole section. */
     private static Mapping withVariants(Mapping stored, Problems notices) {
         ScenarioReader head = new ScenarioReader(ScenarioReader.top(stored, new Problems()));
-        Mapping root = StoredVariant.withSweep(stored);
+        Mapping root = stored;
         for (Plan plan : head.plans()) {
             Mapping wanted = StoredVariant.migrated(variant(stored, plan), head.seed(), notices);
             Entry changes = plan.tree();

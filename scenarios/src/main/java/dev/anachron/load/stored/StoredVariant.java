@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 record StoredVariant(Mapping tree, long seed, Problems notices) {
     private static final String CLUSTER = "cluster";
     private static final String SETTINGS = "settings";
-    private static final String ELECTION_TIMEOUT = "election-timeout";
-    private static final String SYNC_LIMIT = "sync-limit";
+    static final String ELECTION_TIMEOUT = "election-timeout";
+    static final String SYNC_LIMIT = "sync-limit";
     private static final Pattern NUMBER = Pattern.compile("\\d++(\\.\\d++)?+(?!\\s*[%a-z])");
 
     /** The reading with the fewest mistakes. ZooKeeper ran on Raft only if that spared it one. */
@@ -60,7 +60,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return problems.stream().anyMatch(one -> one.place().equals(place));
     }
 
-    private static Mapping section(Mapping map, String key) {
+    static Mapping section(Mapping map, String key) {
         return Tree.mappingOf(map.value(key), map.place());
     }
 
@@ -79,7 +79,10 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         for (Entry one : stored.entries()) {
             if (one.key().equals(ELECTION_TIMEOUT) && stored.find(SYNC_LIMIT) == null) {
                 changes.notice(one.place(), "'" + one.key() + "' is read as '" + SYNC_LIMIT + "'");
-                settings = with(settings.without(one.key()), SYNC_LIMIT, least(one.value()));
+                settings = with(
+                        settings.without(one.key()),
+                        SYNC_LIMIT,
+                        new Scalar(one.value().place(), least(Tree.textOf(one.value()))));
             } else if (List.of(ELECTION_TIMEOUT, "check-quorum", "pre-vote", "session-wait")
                     .contains(one.key())) {
                 changes.notice(one.place(), "'" + one.key() + "' has no effect, and is left out");
@@ -92,26 +95,8 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
                         with(tree, CLUSTER, with(cluster, SETTINGS, settings)), seed, changes);
     }
 
-    private static Tree least(Tree range) {
-        return range instanceof Tree.Items list
-                ? new Tree.Items(
-                        list.place(),
-                        list.items().stream().map(StoredVariant::least).toList())
-                : new Scalar(range.place(), Tree.textOf(range).replaceFirst("\\.\\..*", ""));
-    }
-
-    /** The scenario in which a sweep of ZooKeeper varies ZAB's limit in place of Raft's timeout. */
-    static Mapping withSweep(Mapping root) {
-        String path = CLUSTER + "." + SETTINGS + ".";
-        Mapping sweep = section(root, "sweep");
-        Mapping vary = section(sweep, "vary");
-        Tree values = vary.value(path + ELECTION_TIMEOUT);
-        if (!isZooKeeper(root) || !(values instanceof Tree.Items)) {
-            return root;
-        }
-        Mapping today =
-                with(vary.without(path + ELECTION_TIMEOUT), path + SYNC_LIMIT, least(values));
-        return with(root, "sweep", with(sweep, "vary", today));
+    static String least(String range) {
+        return range.replaceFirst("\\.\\..*", "");
     }
 
     private StoredVariant onRaft() {

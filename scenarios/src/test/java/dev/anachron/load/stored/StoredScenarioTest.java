@@ -18,7 +18,13 @@ class StoredScenarioTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"timer", "bounds-and-question", "session", "zookeeper", "zookeeper-variants"
+            strings = {
+                "timer",
+                "timer-sweep",
+                "bounds-and-question",
+                "session",
+                "zookeeper",
+                "zookeeper-variants"
             })
     void oldTextBecomesTodaysText(String name) throws Exception {
         Source today = StoredScenario.of(

@@ -1,0 +1,121 @@
+package dev.anachron.load.stored;
+
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.variant.ResolvedYaml;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.TreeWriter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Finds the paths and values with which the sweep of a migrated scenario makes the same runs. */
+record StoredVariation(Mapping stored, Mapping today) {
+    /** Today's scenario with these under {@code sweep.vary}. */
+    Mapping migrated(Problems notices) {
+        Mapping sweep = StoredVariant.section(today, "sweep");
+        List<Entry> old = Tree.entriesOf(sweep.value("vary"));
+        List<Entry> all = new ArrayList<>();
+        for (Entry one : old) {
+            rewritings(one).stream()
+                    .filter(other -> givesSameRuns(one, other))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            all::add,
+                            () -> notices.notice(
+                                    one.place(),
+                                    "the sweep can no longer vary " + one.key()
+                                            + ", and leaves it out"));
+        }
+        return all.equals(old)
+                ? today
+                : StoredScenario.with(
+                        today,
+                        "sweep",
+                        StoredScenario.with(sweep, "vary", new Mapping(sweep.place(), all)));
+    }
+
+    private static List<Entry> rewritings(Entry one) {
+        List<Entry> all = new ArrayList<>(List.of(
+                one,
+                rewritten(
+                        one,
+                        one.key().replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT),
+                        StoredVariant::least),
+                rewritten(one, one.key(), level -> level.replace("strong", "session"))));
+        List<String> path = Changes.split(one.key());
+        if (path.size() > 1 && path.get(0).equals("faults") && path.get(1).matches("\\d{1,4}")) {
+            for (int number = Integer.parseInt(path.get(1)) - 1; number > 0; number--) {
+                all.add(rewritten(
+                        one,
+                        one.key().replaceFirst("\\d+", Integer.toString(number)),
+                        text -> text));
+            }
+        }
+        return all;
+    }
+
+    private static Entry rewritten(Entry one, String path, UnaryOperator<String> change) {
+        return new Entry(
+                one.place(),
+                path,
+                one.value() instanceof Tree.Items values
+                        ? new Tree.Items(
+                                values.place(),
+                                values.items().stream()
+                                        .map(value -> value instanceof Tree.Scalar
+                                                ? new Tree.Scalar(
+                                                        value.place(),
+                                                        change.apply(Tree.textOf(value)))
+                                                : value)
+                                        .toList())
+                        : one.value());
+    }
+
+    private boolean givesSameRuns(Entry old, Entry rewritten) {
+        Problems ofPath = new Problems();
+        Changes.apply(today, rewritten, ofPath);
+        Problems ofOldPath = new Problems();
+        Changes.apply(stored, old, ofOldPath);
+        return (ofPath.isEmpty() || !ofOldPath.isEmpty())
+                && IntStream.range(0, Fields.items(old.value()).size())
+                        .allMatch(value -> setUps(stored, old, value, true)
+                                .equals(setUps(today, rewritten, value, false)));
+    }
+
+    /** The set-up of each variant with one of the values. */
+    private static List<?> setUps(Mapping root, Entry varied, int value, boolean migrate) {
+        Problems ignored = new Problems();
+        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, ignored));
+        Entry change = new Entry(
+                varied.place(), varied.key(), Fields.items(varied.value()).get(value));
+        return head.plans().stream()
+                .map(plan ->
+                        Changes.apply(ResolvedYaml.variant(root, plan, ignored), change, ignored))
+                .map(tree -> migrate ? StoredVariant.migrated(tree, head.seed(), ignored) : tree)
+                .map(tree -> StoredScenario.SECTIONS.stream()
+                        .map(key -> Fields.items(tree.value(key)).stream()
+                                .map(StoredVariation::unordered)
+                                .toList())
+                        .toList())
+                .toList();
+    }
+
+    /** A value that does not depend on places, or on the order of keys. */
+    private static Object unordered(Tree tree) {
+        if (tree instanceof Mapping keys) {
+            Map<String, Object> sorted = new TreeMap<>();
+            keys.entries().forEach(one -> sorted.put(one.key(), unordered(one.value())));
+            return sorted;
+        }
+        return TreeWriter.flow(tree);
+    }
+}
