@@ -108,7 +108,7 @@ class LinkTest {
             assertThat(opened.page().evaluate("Anachron.experiment.yaml").toString())
                     .contains("protocol: raft")
                     .doesNotContain("lenient");
-            opened.click("Change it").click("Another seed").rested();
+            opened.click("Another seed").rested();
             opened.until("location.hash.includes('&format=2&yaml=')");
         }
     }

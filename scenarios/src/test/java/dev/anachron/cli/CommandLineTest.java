@@ -54,7 +54,7 @@ class CommandLineTest {
     @Test
     void aScenarioMayComeFromAPipe() {
         InputStream before = System.in;
-        System.setIn(new ByteArrayInputStream(SCENARIO.getBytes(StandardCharsets.UTF_16LE)));
+        System.setIn(new ByteArrayInputStream(SCENARIO.getBytes(StandardCharsets.UTF_16)));
         try {
             String out = folder.resolve("out").toString();
             Ran ran = Ran.of("run", "-", "--no-report", "--out", out);

@@ -69,7 +69,9 @@ function linked({ start, plan, atNanos }, isOwn) {
  */
 function begun(start, atNanos) {
   const kept = keptPlans(start);
-  return kept && kept.borrowed.length === 0 ? { ...kept, start } : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
+  return kept && kept.borrowed.length === 0
+    ? { start, plans: kept.plans, borrowed: [], atNanos: kept.atNanos }
+    : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
 }
 
 /**
