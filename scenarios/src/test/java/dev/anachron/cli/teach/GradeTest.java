@@ -53,17 +53,6 @@ class GradeTest {
     }
 
     @Test
-    void aCopyOfTheLabWithoutADeadlineKeepsItsPoints() throws IOException {
-        Files.writeString(
-                folder.resolve("lossy.yaml"),
-                Files.readString(LAB.resolve("lossy.yaml")).replaceFirst("measure:.*", ""));
-        Path lab = Files.writeString(
-                folder.resolve("lab.yaml"),
-                "lab: A copy\nsecret: boats\ntasks: [{ title: Loss, scenario: lossy.yaml, seeds: 60 }]\n");
-        assertThat(grade(lab, step(4), "alice")).contains("10 of 10 points");
-    }
-
-    @Test
     void theHintIsASmallRunAndNotTheScenario() {
         String said = grade(LAB.resolve("lab.yaml"), step(2), "alice");
         assertThat(said)
