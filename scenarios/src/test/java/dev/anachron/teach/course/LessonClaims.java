@@ -61,7 +61,7 @@ final class LessonClaims {
             lesson(
                     "shopping-cart",
                     new Claim(
-                            "It is merged",
+                            "If both are merged",
                             "dotted",
                             (run, text) -> lostItems(run) == 0
                                     && text.contains("but " + returnedItems(run) + " item")),
