@@ -9,6 +9,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Known;
 import dev.anachron.report.Report;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Scenario.Variant;
@@ -136,7 +137,7 @@ public final class AuthorTemplates {
 
     private static String bareValue(Measured measured) {
         double value = measured.value();
-        if (measured.measure().equals("availability")) {
+        if (measured.subject().is(Known.AVAILABILITY)) {
             return Texts.percent(value, "more than ", "less than ");
         }
         return switch (measured.unit()) {

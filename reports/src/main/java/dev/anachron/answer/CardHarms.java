@@ -1,12 +1,12 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Failure;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.VariantSummary;
 
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class CardHarms {
     private final Report report;
-    private final String subject;
+    private final Subject subject;
     private final Optional<Failure> failure;
 
     CardHarms(Report report) {
@@ -81,8 +81,8 @@ final class CardHarms {
     }
 
     static boolean isWorse(Harm harm, Judged own, Judged other) {
-        String name = harm.subject();
-        if (!MeasureWords.countsErrors(name)) {
+        Subject name = harm.subject();
+        if (!name.countsErrors()) {
             return !Findings.is(other, name, Status.INVALID);
         }
         return !(Math.abs(Findings.number(own, name)) <= Math.abs(Findings.number(other, name)));

@@ -5,7 +5,6 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Failure;
 import dev.anachron.report.Findings;
-import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
@@ -13,6 +12,7 @@ import dev.anachron.report.Limits;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.Subject;
 import dev.anachron.report.VariantSummary;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Relation;
@@ -46,11 +46,11 @@ public record CountedFailure(String name, String noun, String clause, State stat
     }
 
     /** Each promise, each count of errors, a long outage, and the expected bound of a subject that is a cost. */
-    public static List<CountedFailure> all(Judged judged, String subject) {
+    public static List<CountedFailure> all(Judged judged, Subject subject) {
         List<CountedFailure> all = new ArrayList<>();
         judged.findings().forEach(finding -> all.add(ofPromise(judged, finding)));
         judged.measures().stream()
-                .filter(one -> MeasureWords.countsErrors(one.measure()))
+                .filter(one -> one.subject().countsErrors())
                 .forEach(one -> all.add(ofErrors(judged, one)));
         all.add(new CountedFailure(
                 OUTAGE,
@@ -68,39 +68,41 @@ public record CountedFailure(String name, String noun, String clause, State stat
                         Stream.of(shown.subject())
                                 .filter(subject -> shown.wrong())
                                 .map(subject -> nameIn(judged, subject)),
-                        ResultSentences.otherHarm(judged, shown).map(Harm::subject).stream())
+                        ResultSentences.otherHarm(judged, shown)
+                                .map(harm -> harm.subject().key())
+                                .stream())
                 .distinct()
                 .toList();
     }
 
     /** The names of the failures to count: the variant's own, and the one that the page is about. */
     public static List<String> asked(Judged judged, Report report, RunSummary summary) {
-        String subject = summary.subject();
+        Subject subject = summary.subject();
         List<String> known =
                 all(judged, subject).stream().map(CountedFailure::name).toList();
         List<String> names = new ArrayList<>(shown(judged, summary));
         if (!summary.variant(judged).wrong()) {
             names.add(
-                    known.contains(subject)
-                            ? subject
+                    known.contains(subject.key())
+                            ? subject.key()
                             : Failure.of(report)
                                     .filter(failure -> failure.isCuredBy(judged))
                                     .map(failure -> nameIn(failure.judged(), failure.broken()))
-                                    .orElse(subject));
+                                    .orElse(subject.key()));
         }
         names.retainAll(known);
         if (names.isEmpty()) {
             if (LongestOutage.isLong(judged)) {
                 names.add(OUTAGE);
             }
-            names.add(summary.promise());
+            names.add(summary.promise().key());
         }
         return names.stream().distinct().toList();
     }
 
     /** A promise can be broken without any of the errors that its measure counts. */
-    private static String nameIn(Judged judged, String subject) {
-        return ResultSentences.promise(judged, subject).map(Finding::checker).orElse(subject);
+    private static String nameIn(Judged judged, Subject subject) {
+        return ResultSentences.promise(judged, subject).map(Finding::checker).orElse(subject.key());
     }
 
     private static CountedFailure ofPromise(Judged judged, Finding finding) {
@@ -129,11 +131,11 @@ public record CountedFailure(String name, String noun, String clause, State stat
     }
 
     /** The worse side of an expected bound is the failure, whichever side the variant should be on. */
-    private static Optional<CountedFailure> ofCost(Judged judged, String subject) {
+    private static Optional<CountedFailure> ofCost(Judged judged, Subject subject) {
         return judged.expectations().stream()
-                .filter(one -> one.expectation().subject().equals(subject)
+                .filter(one -> Subject.of(one.expectation()).equals(subject)
                         && one.expectation().demand().aboutNumber()
-                        && !MeasureWords.countsErrors(subject))
+                        && !subject.countsErrors())
                 .findFirst()
                 .map(one -> ofBound(judged, one));
     }

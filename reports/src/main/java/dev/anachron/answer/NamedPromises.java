@@ -3,7 +3,7 @@ package dev.anachron.answer;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.words.PromiseNouns;
-import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.Known;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,7 +58,7 @@ record NamedPromises(String subject, List<String> asked, List<Row> rows) {
     List<String> kept(Row row) {
         List<String> names = new ArrayList<>(mostTelling(row).stream().toList());
         Stream.concat(
-                        Stream.of(BrokenPromises.LINEARIZABLE),
+                        Stream.of(Known.LINEARIZABLE.key()),
                         rows.stream().flatMap(other -> mostTelling(other).stream()))
                 .filter(row.kept::contains)
                 .forEach(name -> {
@@ -100,7 +100,7 @@ record NamedPromises(String subject, List<String> asked, List<Row> rows) {
     private Stream<String> brokenAnywhere() {
         return Stream.concat(
                 rows.stream().flatMap(one -> one.mainlyBroken.stream()),
-                Stream.of(BrokenPromises.CAUSAL).filter(this::tellsRowsApart));
+                Stream.of(Known.CAUSAL.key()).filter(this::tellsRowsApart));
     }
 
     /** Whether one row avoided its violation, even untested, and another broke it without naming a weaker promise that says more. */

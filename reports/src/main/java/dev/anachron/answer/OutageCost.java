@@ -4,8 +4,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Known;
 import dev.anachron.report.LongestOutage;
-import dev.anachron.report.Subjects;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,8 +15,6 @@ enum OutageCost {
     WRITES,
     LONGEST,
     TOTAL;
-
-    private static final String AVAILABILITY = "availability";
 
     /** The same outage ends a little earlier or later in each variant. */
     private static final double MARGIN = 1.1;
@@ -48,8 +46,8 @@ enum OutageCost {
     private double amount(Judged judged) {
         double amount = switch (this) {
             case WRITES -> longestMillis(judged);
-            case LONGEST -> Findings.number(judged, Subjects.OUTAGE);
-            case TOTAL -> 1 - Findings.number(judged, AVAILABILITY);
+            case LONGEST -> Findings.number(judged, Known.OUTAGE);
+            case TOTAL -> 1 - Findings.number(judged, Known.AVAILABILITY);
         };
         return Double.isNaN(amount) ? 0 : amount;
     }
@@ -58,7 +56,7 @@ enum OutageCost {
     static double longestMillis(Judged judged) {
         return LongestOutage.ofWrites(judged)
                 .map(writes -> SimTime.toMillis(writes.time().nanos()))
-                .orElseGet(() -> Findings.number(judged, Subjects.OUTAGE));
+                .orElseGet(() -> Findings.number(judged, Known.OUTAGE));
     }
 
     /** An outage without an end may be longer than any that ended. */
@@ -87,7 +85,8 @@ enum OutageCost {
             case WRITES -> ResultSentences.outage(judged, "an");
             case LONGEST -> ResultSentences.longestOutage(judged, "an");
             case TOTAL ->
-                "clients were served only " + Findings.text(judged, AVAILABILITY) + " of the time";
+                "clients were served only " + Findings.text(judged, Known.AVAILABILITY)
+                        + " of the time";
         };
     }
 
@@ -95,9 +94,10 @@ enum OutageCost {
     Optional<String> forComparison(Judged judged) {
         return LongestOutage.of(judged).map(outage -> switch (this) {
             case WRITES -> "Longest outage: " + Findings.outage(judged) + ".";
-            case LONGEST -> "Longest outage: " + Findings.text(judged, Subjects.OUTAGE) + ".";
+            case LONGEST -> "Longest outage: " + Findings.text(judged, Known.OUTAGE) + ".";
             case TOTAL ->
-                "Clients were served " + Findings.text(judged, AVAILABILITY) + " of the time.";
+                "Clients were served " + Findings.text(judged, Known.AVAILABILITY)
+                        + " of the time.";
         });
     }
 }

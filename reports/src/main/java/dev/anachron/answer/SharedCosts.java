@@ -4,6 +4,7 @@ import dev.anachron.report.Failure;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Subject;
 
 import java.util.function.Predicate;
 
@@ -11,7 +12,7 @@ import java.util.function.Predicate;
 final class SharedCosts {
     private SharedCosts() {}
 
-    static String ofHarm(Report report, String subject) {
+    static String ofHarm(Report report, Subject subject) {
         return remark(
                 report, failure -> !CardHarms.isWorse(new Harm(subject), report.main(), failure));
     }

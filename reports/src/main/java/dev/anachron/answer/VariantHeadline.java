@@ -3,7 +3,6 @@ package dev.anachron.answer;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
@@ -14,12 +13,14 @@ import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Known;
 import dev.anachron.report.Lead;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Steps;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 import dev.anachron.report.UnspreadWrites;
@@ -51,7 +52,8 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static final String OPEN = "open";
 
     /** These measure an amount, so one addition of 50 must not read as 50 additions. */
-    private static final List<String> SUMS = List.of("lost-additions", "surplus-additions");
+    private static final List<Subject> SUMS =
+            List.of(Known.LOST_ADDITIONS, Known.SURPLUS_ADDITIONS);
 
     private static final Pattern BEFORE_UNIT = Pattern.compile("(\\d) (m?s\\b|%)");
 
@@ -120,17 +122,17 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** A cure's result, if the failure has none of the errors that the subject counts, and so gives another measure. */
     private static Optional<VariantHeadline> inMeasureOf(
-            Judged failure, Judged cure, String subject) {
+            Judged failure, Judged cure, Subject subject) {
         return ResultSentences.promise(failure, subject)
-                .map(Finding::checker)
+                .map(Finding::subject)
                 .filter(promise -> !promise.equals(subject) && Harm.isKept(cure, promise))
                 .map(promise -> back(failure, subject) > 0
                         ? wentBack(0)
                         : new VariantHeadline("", ResultSentences.clause(cure, promise), "", ""));
     }
 
-    private static long back(Judged judged, String subject) {
-        return subject.equals("stale-reads") ? SimilarViolations.back(judged) : 0;
+    private static long back(Judged judged, Subject subject) {
+        return subject.is(Known.STALE_READS) ? SimilarViolations.back(judged) : 0;
     }
 
     private static VariantHeadline wentBack(long reads) {
@@ -148,7 +150,7 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     private static VariantHeadline of(
             Judged judged, VariantSummary shown, List<Harm> harms, Predicate<OutageCost> charged) {
-        boolean unharmed = shown.subject().equals(Subjects.OUTCOME) && !shown.wrong();
+        boolean unharmed = shown.subject().is(Known.OUTCOME) && !shown.wrong();
         VariantHeadline result =
                 unharmed && (shown.lead() == Lead.LAST_STEP || shown.lead() == Lead.ATTEMPTS)
                         ? new VariantHeadline(
@@ -178,23 +180,23 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** The style of a variant without the error that the question is about. */
     private static String style(Judged judged, VariantSummary shown) {
-        String subject = shown.subject();
+        Subject subject = shown.subject();
         Optional<Measurement> number = Findings.measured(judged, subject).map(Measured::result);
         if (shown.status() == Status.UNKNOWN) {
-            boolean cost = !Double.isNaN(Findings.compared(judged, subject))
-                    && !MeasureWords.countsErrors(subject);
-            return cost || subject.equals(Subjects.OUTCOME) ? PLAIN : OPEN;
+            boolean cost =
+                    !Double.isNaN(Findings.compared(judged, subject)) && !subject.countsErrors();
+            return cost || subject.is(Known.OUTCOME) ? PLAIN : OPEN;
         }
         boolean tested = number.map(one -> !one.failures().areAll())
-                .orElse(subject.equals(Subjects.PROMISES) || Harm.isKept(judged, subject));
+                .orElse(subject.is(Known.PROMISES) || Harm.isKept(judged, subject));
         return tested && judged.isRealTest() ? GOOD : OPEN;
     }
 
     /** A number with its noun and the failures that it leaves out, or else a clause. It has no style yet. */
-    private static VariantHeadline result(Judged judged, String subject) {
+    private static VariantHeadline result(Judged judged, Subject subject) {
         double value = Findings.compared(judged, subject);
         if (Double.isNaN(value)
-                || subject.equals(MeasureWords.MONEY)
+                || subject.is(Known.MISSING_MONEY)
                 || (value > 0 && SUMS.contains(subject))
                 || ResultSentences.promise(judged, subject).isPresent()) {
             long back = back(judged, subject);
@@ -202,16 +204,16 @@ public record VariantHeadline(String value, String what, String but, String styl
                     ? wentBack(back)
                     : new VariantHeadline("", ResultSentences.clause(judged, subject), "", "");
         }
-        Measured measured = judged.measured(subject);
-        Optional<String> hidden = ShownLatency.of(subject, judged.dossier())
+        Measured measured = judged.measured(subject.key());
+        Optional<String> hidden = ShownLatency.of(subject.key(), judged.dossier())
                 .flatMap(ShownLatency::reservation)
                 .or(measured::failuresLeftOut)
-                .filter(text -> !MeasureWords.countsErrors(subject)
-                        || measured.result().failures().areAll());
-        String noun = MeasureWords.of(subject).after(value)
-                + SelectedMeasure.suffix(subject)
+                .filter(text ->
+                        !subject.countsErrors() || measured.result().failures().areAll());
+        String noun = MeasureWords.of(subject.key()).after(value)
+                + SelectedMeasure.suffix(subject.key())
                 + UnspreadWrites.suffix(judged, subject)
-                + (subject.equals(Elections.NAME) && ElectionAttempt.areStaged(judged)
+                + (subject.is(Known.ELECTIONS) && ElectionAttempt.areStaged(judged)
                         ? ": " + new ElectionWinners(judged).text()
                         : "");
         return new VariantHeadline(Findings.text(judged, subject), noun, hidden.orElse(""), "");

@@ -24,8 +24,8 @@ import dev.anachron.report.Replies;
 import dev.anachron.report.Report;
 import dev.anachron.report.ShownRequests;
 import dev.anachron.report.Steps;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
-import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Fact;
 import java.util.ArrayList;
@@ -66,9 +66,9 @@ public final class WhyItHeld {
     public static Optional<Finding> kept(Judged judged, Report report) {
         return Stream.of(
                         report.summary().focus(report.main()).stream()
-                                .map(other -> other.finding().checker()),
+                                .map(other -> other.finding().subject()),
                         Stream.of(report.summary().promise()),
-                        judged.variant().expectations().stream().map(Expectation::subject))
+                        judged.variant().expectations().stream().map(Subject::of))
                 .flatMap(names -> names)
                 .flatMap(name -> Findings.named(judged, name).stream())
                 .filter(finding -> finding.verdict().status() == Status.VALID)

@@ -68,7 +68,7 @@ public final class HistoryView {
                 List.of(),
                 new PublishedView("", List.of(), List.of()),
                 List.of(section()),
-                Subject.NONE,
+                StoredSubject.NONE,
                 reply,
                 SidesView.NONE,
                 new PicturedVariant(ANCHOR));

@@ -15,6 +15,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Known;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Told;
 import java.util.Comparator;
@@ -217,7 +218,7 @@ public record Lesson(List<Question> questions) {
                     reason,
                     false);
         }
-        boolean lost = finding.checker().equals("durability") && wrong.ok();
+        boolean lost = finding.subject().is(Known.DURABILITY) && wrong.ok();
         if (lost) {
             String last = why.steps().isEmpty()
                     ? reason

@@ -20,6 +20,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Rivals;
 import dev.anachron.report.SetUpLine;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Subjects;
 
 import java.util.ArrayList;
@@ -51,14 +52,15 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
     }
 
     /** If no question names the leader changes, cards give another measure than the pictures show. */
-    private static HalfHeading heading(Report report, Judged one, Judged other, String subject) {
+    private static HalfHeading heading(Report report, Judged one, Judged other, Subject subject) {
         HalfHeading card = HalfHeading.of(report, one, other);
-        return !Subjects.isOfWholeRun(subject) || subject.equals(Subjects.compared(report))
+        return !subject.isOfWholeRun() || subject.equals(Subjects.compared(report))
                 ? card
                 : new HalfHeading(
                         card.settings(),
                         Findings.text(one, subject) + " "
-                                + MeasureWords.of(subject).after(Findings.number(one, subject))
+                                + MeasureWords.of(subject.key())
+                                        .after(Findings.number(one, subject))
                                 + ".",
                         card.wrong());
     }

@@ -6,6 +6,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OfferedLoad;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Expectation.Written;
 
@@ -156,7 +157,7 @@ public record VariantRow(
     private static String held(List<Finding> atStake) {
         List<String> named = atStake.stream()
                 .map(Finding::checker)
-                .filter(checker -> !Findings.SAFETY.contains(checker))
+                .filter(checker -> !Subject.named(checker).isOfRaftSafety())
                 .toList();
         if (named.isEmpty()) {
             return "safety holds";

@@ -302,7 +302,7 @@ public record VariantView(
                         report.variants(),
                         scene.anchor(),
                         Captions.story(report.scenario(), judged.variant()),
-                        summary.promise(),
+                        summary.promise().key(),
                         VariantHeadline.ofCard(judged, report)),
                 story(judged, summary),
                 why,

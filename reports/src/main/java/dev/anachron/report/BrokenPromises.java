@@ -10,19 +10,19 @@ import java.util.stream.Stream;
 
 /** Chooses the few broken promises that a table names, for runs and sweeps alike. */
 public final class BrokenPromises {
-    public static final String LINEARIZABLE = "linearizable";
-    public static final String CAUSAL = "causal";
 
     /** The promises that readers ask about first, of a store and of logical clocks. */
-    private static final List<String> ALWAYS_NAMED = List.of(LINEARIZABLE, "clock-condition");
+    private static final List<Subject> ALWAYS_NAMED =
+            List.of(Known.LINEARIZABLE, Known.CLOCK_CONDITION);
 
     private BrokenPromises() {}
 
     /** Chooses them for a run whose violations are ranked. */
     public static List<String> of(Judged judged, List<Finding> ranked) {
-        List<String> seen = ofSessions(judged).toList();
+        List<Subject> seen = ofSessions(judged).toList();
         List<String> all = Findings.names(judged.findings(), Status.INVALID).stream()
-                .filter(name -> !Harm.OF_SESSIONS.contains(name) || seen.contains(name))
+                .filter(name -> !Harm.OF_SESSIONS.contains(Subject.named(name))
+                        || seen.contains(Subject.named(name)))
                 .toList();
         return of(
                 Stream.concat(
@@ -31,25 +31,26 @@ public final class BrokenPromises {
     }
 
     /** The broken promises of sessions. A value that no order of the changes explains breaks them, too, but is another error. */
-    public static Stream<String> ofSessions(Judged judged) {
+    public static Stream<Subject> ofSessions(Judged judged) {
         return Harm.OF_SESSIONS.stream()
                 .filter(promise -> Findings.named(judged, promise)
                         .filter(one -> one.status() == Status.INVALID)
                         .filter(one ->
-                                judged.variant().expects(promise) || isOldAnswer(one, judged))
+                                judged.variant().expects(promise.key()) || isOldAnswer(one, judged))
                         .isPresent());
     }
 
     /** Whether it has a causal violation that another variant avoids, and that no promise of sessions names. */
     public static boolean namesCausal(Judged judged, List<Judged> variants) {
-        return Findings.is(judged, CAUSAL, Status.INVALID)
+        return Findings.is(judged, Known.CAUSAL, Status.INVALID)
                 && ofSessions(judged).findAny().isEmpty()
-                && variants.stream().anyMatch(other -> Findings.is(other, CAUSAL, Status.VALID));
+                && variants.stream()
+                        .anyMatch(other -> Findings.is(other, Known.CAUSAL, Status.VALID));
     }
 
     private static boolean isOldAnswer(Finding finding, Judged judged) {
         if (finding.verdict().evidence().isEmpty()
-                || (finding.checker().equals(SimilarViolations.MONOTONIC_READS)
+                || (finding.subject().is(Known.MONOTONIC_READS)
                         && !SimilarViolations.backwards(judged).isEmpty())) {
             return true;
         }
@@ -64,13 +65,14 @@ public final class BrokenPromises {
         return Stream.concat(
                         ranked.limit(1),
                         Stream.concat(ALWAYS_NAMED.stream(), Harm.OF_SESSIONS.stream())
+                                .map(Subject::key)
                                 .filter(broken::contains))
                 .distinct()
                 .toList();
     }
 
     /** Chooses them for a run that has no summary. */
-    public static List<String> ofRunAbout(String subject, Judged judged) {
+    public static List<String> ofRunAbout(Subject subject, Judged judged) {
         return Findings.names(judged.findings(), Status.INVALID).isEmpty()
                 ? List.of()
                 : of(judged, ViolationRanking.ofPromises(judged, Subjects.in(judged, subject)));
@@ -83,6 +85,7 @@ public final class BrokenPromises {
 
     /** Orders the main promises of different runs, the gravest first. */
     public static Comparator<String> gravestFirst() {
-        return Comparator.comparingInt(Harm::rank).thenComparing(Comparator.naturalOrder());
+        return Comparator.comparingInt((String promise) -> Harm.rank(Subject.named(promise)))
+                .thenComparing(Comparator.naturalOrder());
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param broken the measure or promise that a cure must put right
  */
-public record Failure(Judged judged, String broken, RunSummary summary) {
+public record Failure(Judged judged, Subject broken, RunSummary summary) {
     /** The settings that keep one of several concurrent values, and drop the others. */
     private static final List<String> ONE_WINNER = List.of("last-write-wins", "last-arrival-wins");
 
@@ -35,14 +35,14 @@ public record Failure(Judged judged, String broken, RunSummary summary) {
                 .filter(focus -> !onlyKeptSiblings(focus))
                 .map(focus -> new Failure(
                         judged,
-                        shown.wrong() ? shown.subject() : focus.finding().checker(),
+                        shown.wrong() ? shown.subject() : focus.finding().subject(),
                         summary));
     }
 
     /** No single register explains such a read, but the store did what it was designed for. */
     private static boolean onlyKeptSiblings(Focus focus) {
         Operation wrong = focus.wrong();
-        return focus.finding().checker().equals(BrokenPromises.LINEARIZABLE)
+        return focus.finding().subject().is(Known.LINEARIZABLE)
                 && wrong != null
                 && hasSiblings(wrong)
                 && focus.missed() == null;
@@ -58,8 +58,7 @@ public record Failure(Judged judged, String broken, RunSummary summary) {
 
     /** If each variant is meant to break a promise of its own, one does not cure another. */
     private boolean breaksOwnPromise(Judged other) {
-        return summary.subject().equals(Subjects.PROMISES)
-                && summary.variant(other).wrong();
+        return summary.subject().is(Known.PROMISES) && summary.variant(other).wrong();
     }
 
     private boolean onlyAddsFaults(Variant other) {

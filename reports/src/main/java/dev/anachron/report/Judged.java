@@ -12,8 +12,6 @@ import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
 import dev.anachron.check.clock.ClockSteps;
 import dev.anachron.check.invariant.BindingWrites;
-import dev.anachron.check.invariant.NoExceptions;
-import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.IsolationChecker;
@@ -70,8 +68,12 @@ public record Judged(
         @Nullable Finding selected,
         WithstoodFaults.Result comparison) {
     /** The promises whose violations clients can see. These always have a story. */
-    private static final List<String> EXPLAINED = List.of(
-            "linearizable", "monotonic-reads", "durability", "mutual-exclusion", NoExceptions.NAME);
+    private static final List<Subject> EXPLAINED = List.of(
+            Known.LINEARIZABLE,
+            Known.MONOTONIC_READS,
+            Known.DURABILITY,
+            Known.MUTUAL_EXCLUSION,
+            Known.NO_EXCEPTIONS);
 
     /** The stories that were found so far, since answer, picture and transcript all ask for the same ones. */
     private static final Question<Map<Verdict, List<Claim>>> STORIES =
@@ -159,6 +161,10 @@ public record Judged(
      * @param verdict the verdict
      */
     public record Finding(String checker, String promise, Verdict verdict) {
+        public Subject subject() {
+            return Subject.named(checker);
+        }
+
         /** A promise that was not judged counts as undecided. */
         public Verdict.Status status() {
             return ReadsOfRegisters.notJudged(verdict) ? Verdict.Status.UNKNOWN : verdict.status();
@@ -177,6 +183,10 @@ public record Judged(
         /** An exact number, or NaN. */
         public Measured(String measure, String summary, String unit, double value) {
             this(measure, summary, unit, Measurement.exactly(value));
+        }
+
+        public Subject subject() {
+            return Subject.named(measure);
         }
 
         /** The bare number, or NaN. */
@@ -357,7 +367,7 @@ public record Judged(
         Stream<Finding> asked = Stream.ofNullable(selected)
                 .filter(one -> refuted()
                         && !findings.contains(one)
-                        && one.checker().equals(variant.setup().measuring().about()))
+                        && one.subject().equals(Subject.askedIn(this)))
                 .filter(one -> !variant.expects(one.checker()));
         return Stream.concat(
                         asked,
@@ -370,14 +380,14 @@ public record Judged(
 
     /** An ordinary latency raises no question. */
     private boolean isQuick(Finding limit) {
-        return Waits.isLatency(limit.checker())
+        return limit.subject().isLatency()
                 && Waits.longestNanos(limit.checker(), dossier) < 20 * SimTime.MILLI;
     }
 
     private boolean isAlwaysTold(Finding limit) {
-        return List.of(EmptyReads.NAME, "belated-writes").contains(limit.checker())
+        return limit.subject().is(Known.EMPTY_READS, Known.BELATED_WRITES)
                 || (isUnmet(limit) && !proof(limit).isEmpty())
-                || (Waits.isAbout(limit.checker()) && Waits.hasStory(limit.checker(), dossier));
+                || (limit.subject().isOfWaits() && Waits.hasStory(limit.checker(), dossier));
     }
 
     /** Whether the trace shows how the finding came about. */
@@ -389,13 +399,14 @@ public record Judged(
     public boolean isUnmet(Finding finding) {
         return expectations.stream()
                 .anyMatch(one ->
-                        one.refuted() && one.expectation().subject().equals(finding.checker()));
+                        one.refuted() && Subject.of(one.expectation()).equals(finding.subject()));
     }
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
-    public Optional<Finding> explainedNumber(String name) {
+    public Optional<Finding> explainedNumber(Subject subject) {
+        String name = subject.key();
         return limits().stream()
-                .filter(limit -> limit.checker().equals(name))
+                .filter(limit -> limit.subject().equals(subject))
                 .findFirst()
                 .or(() -> Limits.measure(name)
                         .flatMap(measure -> limit(new Limit(
@@ -422,8 +433,8 @@ public record Judged(
      */
     public boolean explains(Finding finding) {
         return finding.verdict().status() == Verdict.Status.INVALID
-                && (EXPLAINED.contains(finding.checker())
-                        || expectsBroken(finding.checker())
+                && (EXPLAINED.contains(finding.subject())
+                        || expectsBroken(finding.subject())
                         || isUnmet(finding)
                         || IsolationChecker.judges(run.history()));
     }
@@ -522,10 +533,10 @@ public record Judged(
     }
 
     /** Whether the variant is meant to show that this promise breaks. */
-    public boolean expectsBroken(String checker) {
+    public boolean expectsBroken(Subject promise) {
         return variant.expectations().stream()
                 .anyMatch(e -> e.demand() instanceof Expectation.Violated
-                        && e.subject().equals(checker));
+                        && Subject.of(e).equals(promise));
     }
 
     /** The main violation: the first that the table of the run lists. */
@@ -537,7 +548,8 @@ public record Judged(
     List<Finding> violations() {
         String about = variant.setup().measuring().about();
         return ViolationRanking.of(
-                this, selected == null || !about.isEmpty() ? about : selected.checker());
+                this,
+                selected == null || !about.isEmpty() ? Subject.named(about) : selected.subject());
     }
 
     /** The operations that prove the finding, in reading order. */
@@ -638,7 +650,7 @@ public record Judged(
     }
 
     private boolean untested(Expectation expectation) {
-        if (List.of("stale-reads", "lost-writes").contains(expectation.subject())) {
+        if (Subject.of(expectation).is(Known.STALE_READS, Known.LOST_WRITES)) {
             return measure(expectation.subject()) == 0
                     && run.history().operations().stream().noneMatch(BindingWrites::isBinding)
                     && Limits.exceeded(expectation).isPresent();

@@ -38,7 +38,7 @@ public final class LateAnswers {
     static String inTable(Judged judged) {
         return stretch(judged)
                 .filter(late -> SimTime.toMillis(late.time().nanos())
-                        >= 2 * Findings.number(judged, Subjects.OUTAGE))
+                        >= 2 * Findings.number(judged, Known.OUTAGE))
                 .map(late -> " (late for " + length(late) + ")")
                 .orElse("");
     }

@@ -1,7 +1,6 @@
 package dev.anachron.report;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
 
@@ -63,8 +62,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
 
     /** Among variants that break the same promises, far older reads tell more. */
     private int stalest(int first, List<Integer> all) {
-        if (!told.answer().isEmpty()
-                || !MeasureWords.isOfStaleness(variants.get(first).subject())) {
+        if (!told.answer().isEmpty() || !variants.get(first).subject().isOfStaleness()) {
             return first;
         }
         return all.stream()
@@ -80,7 +78,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
     }
 
     private double oldest(int index) {
-        return Findings.number(run(index), "staleness.max");
+        return Findings.number(run(index), Known.STALENESS_MAX);
     }
 
     /** A greater cost is worse for clients. */
@@ -89,13 +87,14 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
             return 0; // a staged election has no clients that could suffer
         }
         Judged judged = run(index);
-        String subject = variants.get(index).subject();
-        String measure = Findings.measured(judged, subject).isPresent() ? subject : "availability";
+        Subject subject = variants.get(index).subject();
+        Subject measure =
+                Findings.measured(judged, subject).isPresent() ? subject : Known.AVAILABILITY;
         double value = Findings.compared(judged, measure);
         // Without any election there is no leader, which is worse than many elections.
-        if (measure.equals("elections") && value == 0) {
+        if (measure.is(Known.ELECTIONS) && value == 0) {
             return Double.POSITIVE_INFINITY;
         }
-        return Double.isNaN(value) ? 0 : Findings.cost(measure, value);
+        return Double.isNaN(value) ? 0 : Findings.cost(measure.key(), value);
     }
 }

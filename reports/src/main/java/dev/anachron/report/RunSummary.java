@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * @param warnings those of all variants, and those of the table
  */
 public record RunSummary(
-        String subject,
-        String promise,
+        Subject subject,
+        Subject promise,
         int main,
         List<VariantSummary> variants,
         List<Warning> warnings) {
 
     public static RunSummary of(Scenario scenario, List<Judged> runs) {
-        String subject = Subjects.of(scenario);
+        Subject subject = Subjects.of(scenario);
         List<TopicTable> tables = runs.parallelStream()
                 .map(one -> TopicTable.of(one, subject, scenario.told()))
                 .toList();
@@ -79,7 +79,7 @@ public record RunSummary(
     }
 
     /** The measure or promise that a scenario's question is about. */
-    public static String subjectOf(Scenario scenario) {
+    public static Subject subjectOf(Scenario scenario) {
         return Subjects.of(scenario);
     }
 

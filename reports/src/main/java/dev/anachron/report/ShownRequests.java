@@ -4,10 +4,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.trace.Span;
@@ -26,15 +24,15 @@ public final class ShownRequests {
     private static final int TENTH = 10;
 
     /** The questions about the end of a run, which its last read answers. */
-    static final List<String> OF_END = List.of(
-            NothingLost.NAME,
-            "convergence",
-            "durability",
-            "lost-writes",
-            "lost-additions",
-            "surplus-additions",
-            "lost-items",
-            "returned-items");
+    static final List<Subject> OF_END = List.of(
+            Known.NOTHING_LOST,
+            Known.CONVERGENCE,
+            Known.DURABILITY,
+            Known.LOST_WRITES,
+            Known.LOST_ADDITIONS,
+            Known.SURPLUS_ADDITIONS,
+            Known.LOST_ITEMS,
+            Known.RETURNED_ITEMS);
 
     private ShownRequests() {}
 
@@ -81,14 +79,14 @@ public final class ShownRequests {
     }
 
     /** The last read if the question is about the end; the request that took as long as the measure says; or else one of median latency among those under the most faults. */
-    public static Optional<Operation> typical(Judged judged, String subject) {
-        boolean latency = Waits.isLatency(subject);
+    public static Optional<Operation> typical(Judged judged, Subject subject) {
+        boolean latency = subject.isLatency();
         // Scripts and locks have no typical request, and no single one shows availability or
         // elections.
-        if (Subjects.isOfWholeRun(subject)
+        if (subject.isOfWholeRun()
                 || (!latency && LongestOutage.queuesForLocks(judged))
                 || !(latency
-                        || subject.equals("messages-per-operation")
+                        || subject.is(Known.MESSAGES_PER_OPERATION)
                         || OfferedLoad.hasWorkload(judged))) {
             return Optional.empty();
         }
@@ -102,7 +100,7 @@ public final class ShownRequests {
                 .toList();
         List<Operation> candidates =
                 latency ? answered : ofClientWithOutage(underMostFaults(answered, run), run);
-        boolean reads = OperationLatency.named(subject)
+        boolean reads = OperationLatency.named(subject.key())
                 .map(OperationLatency::reads)
                 .orElse(
                         isAboutReads(judged, subject)
@@ -160,8 +158,8 @@ public final class ShownRequests {
     }
 
     /** Reads show whether a consistency model held. Writes show what would be lost, or what a rule of the nodes protects. */
-    private static boolean isAboutReads(Judged judged, String subject) {
-        return MeasureWords.isOfStaleness(subject)
+    private static boolean isAboutReads(Judged judged, Subject subject) {
+        return subject.isOfStaleness()
                 || (Findings.named(judged, subject).isPresent() && !new Harm(subject).isGrave());
     }
 
@@ -180,7 +178,7 @@ public final class ShownRequests {
 
     /** The strip shows the answers of one client, which must not hide the outage that the text names. */
     private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
-        List<Operation> own = Waits.longest(Subjects.OUTAGE, run)
+        List<Operation> own = Waits.longest(Known.OUTAGE.key(), run)
                 .map(Waits.Wait::client)
                 .map(client -> answered.stream()
                         .filter(one -> one.client().owner().equals(client.owner()))

@@ -13,13 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Explains why a crash lost no write, although a reader may have expected it to. */
 final class SurvivingWrites {
-    private static final Pattern OF_LOSSES =
-            Pattern.compile("lost-.*|durability|nothing-lost|linearizable");
 
     /** Some message is under way at almost every crash; only a slow one suggests that a loss was meant. */
     private static final long SLOW_NANOS = SimTime.millis(50);
@@ -56,13 +53,12 @@ final class SurvivingWrites {
 
     private static boolean mayAskForLosses(Judged judged) {
         String about = judged.variant().setup().measuring().about();
-        return about.isEmpty() || OF_LOSSES.matcher(about).matches();
+        return about.isEmpty() || Subject.named(about).showsLosses();
     }
 
     private static boolean missesLosses(Judged judged) {
         return judged.expectations().stream()
-                .anyMatch(one -> one.refuted()
-                        && OF_LOSSES.matcher(one.expectation().subject()).matches());
+                .anyMatch(one -> one.refuted() && Subject.of(one.expectation()).showsLosses());
     }
 
     private Stream<String> clues(boolean cutsPower) {

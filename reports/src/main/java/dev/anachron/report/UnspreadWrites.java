@@ -2,7 +2,6 @@ package dev.anachron.report;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.lost.Losses;
-import dev.anachron.check.lost.NothingLost;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,26 +9,27 @@ import java.util.stream.Stream;
 
 /** Explains why items or additions count as lost in a run that lost no write. */
 public final class UnspreadWrites {
-    private static final List<String> COUNTS = List.of("lost-items", "lost-additions");
-    private static final List<String> OF_ALL_REPLICAS = List.of("lost-writes", "durability");
+    private static final List<Subject> COUNTS = List.of(Known.LOST_ITEMS, Known.LOST_ADDITIONS);
+    private static final List<Subject> OF_ALL_REPLICAS =
+            List.of(Known.LOST_WRITES, Known.DURABILITY);
 
     private UnspreadWrites() {}
 
     /** The words that must follow a measure or promise, so that it contradicts no other; mostly empty. */
-    public static String suffix(Judged judged, String subject) {
+    public static String suffix(Judged judged, Subject subject) {
         String words = OF_ALL_REPLICAS.contains(subject)
                 ? " from all replicas"
                 : isMissing(judged, subject) ? " (still on another replica)" : "";
         return !words.isEmpty() && Losses.onlyUnspread(judged.dossier()) ? words : "";
     }
 
-    private static boolean isMissing(Judged judged, String subject) {
-        return subject.equals(NothingLost.NAME)
-                ? judged.findings().stream()
-                        .anyMatch(one -> one.checker().equals(subject)
-                                && one.status() == Verdict.Status.INVALID)
+    private static boolean isMissing(Judged judged, Subject subject) {
+        return subject.is(Known.NOTHING_LOST)
+                ? Findings.named(judged, subject)
+                        .filter(one -> one.status() == Verdict.Status.INVALID)
+                        .isPresent()
                 : COUNTS.contains(subject)
-                        && (subject.equals("lost-items")
+                        && (subject.is(Known.LOST_ITEMS)
                                         ? Losses.ofItems(judged.dossier())
                                         : Losses.ofAdditions(judged.dossier()))
                                 .findAny()
@@ -38,10 +38,10 @@ public final class UnspreadWrites {
 
     /** The whole reason, if the scenario asks about losses. */
     static Optional<Warning> notice(Judged judged) {
-        boolean asked = Stream.of(COUNTS, OF_ALL_REPLICAS, List.of(NothingLost.NAME))
+        boolean asked = Stream.of(COUNTS, OF_ALL_REPLICAS, List.<Subject>of(Known.NOTHING_LOST))
                 .flatMap(List::stream)
-                .anyMatch(one -> judged.variant().expects(one)
-                        || judged.variant().setup().measuring().about().equals(one));
+                .anyMatch(one -> judged.variant().expects(one.key())
+                        || Subject.askedIn(judged).equals(one));
         return asked && Losses.onlyUnspread(judged.dossier())
                 ? Optional.of(
                         new Warning(

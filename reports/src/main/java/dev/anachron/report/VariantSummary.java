@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record VariantSummary(
         String name,
-        String subject,
+        Subject subject,
         Status status,
         List<Finding> violations,
         @Nullable Finding finding,
@@ -42,7 +42,7 @@ public record VariantSummary(
     }
 
     /** This variant, if the question were about another subject. */
-    public VariantSummary about(String other, Judged judged) {
+    public VariantSummary about(Subject other, Judged judged) {
         return new VariantSummary(
                 name,
                 other,

@@ -1,9 +1,6 @@
 package dev.anachron.report;
 
-import dev.anachron.check.measure.Waits;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.trace.Storm;
 
 import java.util.Comparator;
 import java.util.List;
@@ -26,34 +23,34 @@ final class ViolationRanking {
 
     private ViolationRanking() {}
 
-    static List<Finding> of(Judged judged, String subject) {
+    static List<Finding> of(Judged judged, Subject subject) {
         return ranked(judged, subject, judged.limits());
     }
 
     /** Leaves out the limits, whose examples take time to find. */
-    static List<Finding> ofPromises(Judged judged, String subject) {
+    static List<Finding> ofPromises(Judged judged, Subject subject) {
         return ranked(judged, subject, List.of());
     }
 
-    private static List<Finding> ranked(Judged judged, String subject, List<Finding> limits) {
+    private static List<Finding> ranked(Judged judged, Subject subject, List<Finding> limits) {
         List<Harm> harm = Harm.of(judged);
-        List<String> gravestFirst = harm.stream().map(Harm::promise).toList();
+        List<Subject> gravestFirst = harm.stream().map(Harm::promise).toList();
         return Stream.concat(judged.findings().stream().filter(Findings::isProven), limits.stream())
                 .sorted(Comparator.comparing((Finding one) -> reason(one, judged, subject, harm))
-                        .thenComparing(one -> !one.checker().equals(MeasureWords.toldBy(subject)))
-                        .thenComparing(one -> !gravestFirst.contains(one.checker()))
-                        .thenComparingInt(one -> gravestFirst.indexOf(one.checker())))
+                        .thenComparing(one -> !one.subject().equals(subject.toldBy()))
+                        .thenComparing(one -> !gravestFirst.contains(one.subject()))
+                        .thenComparingInt(one -> gravestFirst.indexOf(one.subject())))
                 .toList();
     }
 
-    private static Reason reason(Finding finding, Judged judged, String subject, List<Harm> harm) {
-        String name = finding.checker();
+    private static Reason reason(Finding finding, Judged judged, Subject subject, List<Harm> harm) {
+        Subject name = finding.subject();
         boolean promise = Findings.named(judged, name).isPresent();
         if (judged.isUnmet(finding)) {
             return Reason.UNMET;
-        } else if (name.equals(Storm.PROMISE)) {
+        } else if (name.is(Known.NO_STORMS)) {
             return Reason.STORM;
-        } else if (promise && name.equals(MeasureWords.toldBy(subject))) {
+        } else if (promise && name.equals(subject.toldBy())) {
             return Reason.ASKED;
         } else if (judged.expectsBroken(name)) {
             return Reason.EXPECTED;
@@ -61,7 +58,7 @@ final class ViolationRanking {
             return Reason.GRAVE;
         } else if (name.equals(subject)) {
             return Reason.ASKED_LIMIT;
-        } else if (Waits.isAbout(name)) {
+        } else if (name.isOfWaits()) {
             return Reason.WAIT;
         }
         return promise ? Reason.PROMISE : Reason.LIMIT;

@@ -29,7 +29,7 @@ import dev.anachron.report.Missed;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
-import dev.anachron.report.Subjects;
+import dev.anachron.report.Subject;
 import dev.anachron.report.WithstoodFaults;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.spi.Spelling;
@@ -67,12 +67,12 @@ public final class ResultJson {
      * @param summary made for the whole scenario, even if only one variant ran
      */
     public static String text(Report report, RunSummary summary) {
-        String subject = summary.subject();
+        Subject subject = summary.subject();
         return node(report, judged -> {
                     VariantHeadline mark = VariantHeadline.of(judged, summary);
                     JsonObject node = variant(judged, summary);
                     JsonObject shown = new JsonObject();
-                    shown.put("about", Subjects.words(subject));
+                    shown.put("about", subject.words());
                     shown.put("text", mark.text());
                     shown.put("brief", mark.brief());
                     shown.put("style", mark.style());

@@ -4,6 +4,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.report.Limits;
+import dev.anachron.report.Subject;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param label its name in tables and on axes
  */
 public record Quantity(String name, @Nullable Measure measure, String label) {
+    public Subject subject() {
+        return Subject.named(name());
+    }
 
     /** A percentile "of reads" counts those without an answer, whichever measure was named. */
     public static Quantity of(String name) {

@@ -1,7 +1,7 @@
 package dev.anachron.sweep;
 
+import dev.anachron.report.Known;
 import dev.anachron.report.SearchOutcome;
-import dev.anachron.report.Subjects;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,7 +125,7 @@ public record Summary(
 
     /** Whether there was an outage. Between a few scripted steps its length is a guess, which is shown only on request. */
     public boolean showsOutages() {
-        Curve outages = curves().ofTable(Subjects.OUTAGE, "");
+        Curve outages = curves().ofTable(Known.OUTAGE.key(), "");
         return outages.means().getMax() > 0 && (showsAvailability() || isAsked(outages.quantity()));
     }
 

@@ -17,6 +17,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.LateAnswers;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.OfferedLoad;
+import dev.anachron.report.Subject;
 import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.trace.RoleSpan;
 
@@ -105,7 +106,7 @@ public record TableNumbers(
      * @param subject the measure or promise that the question is about
      */
     public static TableNumbers of(
-            Judged judged, List<String> clients, List<String> asked, String subject) {
+            Judged judged, List<String> clients, List<String> asked, Subject subject) {
         Dossier run = judged.dossier();
         SortedMap<String, Double> numbers = measuring(run);
         numbers.put(FEW_STEPS, OfferedLoad.showsAvailability(judged) ? 0.0 : 1.0);

@@ -8,6 +8,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Subject;
 
 import java.util.List;
 import java.util.regex.Matcher;
@@ -29,7 +30,7 @@ record SumAuditor(Judged judged, Audits audits) {
         }
         for (String measure : List.of("surplus-additions", "lost-additions")) {
             if (Findings.number(judged, measure) > 0) {
-                audit(ResultSentences.clause(judged, measure), counters);
+                audit(ResultSentences.clause(judged, Subject.named(measure)), counters);
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Known;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,7 +107,7 @@ class ExampleSheetTest {
                         Case.all(sheet("reads: lease", "partition: [", "user"))
                                 .get(0)
                                 .judged(1),
-                        "read-your-writes"))
+                        Known.READ_YOUR_WRITES))
                 .isTrue();
     }
 
@@ -114,8 +115,8 @@ class ExampleSheetTest {
     void theVariantsAreSafeAndCalm() throws Exception {
         List<Case> variants = Case.all(sheet("reads: lease", "partition: [") + "variants:\n"
                 + line("safe:") + line("calm:"));
-        assertThat(Harm.isKept(variants.get(0).judged(1), "linearizable")).isFalse();
-        assertThat(Harm.isKept(variants.get(1).judged(1), "linearizable")).isTrue();
+        assertThat(Harm.isKept(variants.get(0).judged(1), Known.LINEARIZABLE)).isFalse();
+        assertThat(Harm.isKept(variants.get(1).judged(1), Known.LINEARIZABLE)).isTrue();
         assertThat(variants.get(2).judged(1).measure("availability")).isEqualTo(1);
     }
 
@@ -125,7 +126,7 @@ class ExampleSheetTest {
                         Case.all(sheet("read-quorum: 1", "partition: [") + line("final-reads"))
                                 .get(0)
                                 .judged(1),
-                        "convergence"))
+                        Known.CONVERGENCE))
                 .isTrue();
     }
 }

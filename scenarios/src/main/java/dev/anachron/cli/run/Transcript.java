@@ -29,6 +29,7 @@ import dev.anachron.report.RunSummary;
 import dev.anachron.report.Sides;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.StepResult;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Drawn;
@@ -370,7 +371,9 @@ public final class Transcript {
         if (!Findings.is(judged, subject, Status.VALID)) {
             return "it is " + met.measured();
         }
-        return Harm.isKept(judged, subject) ? "it " + met.measured() : "it is untested";
+        return Harm.isKept(judged, Subject.named(subject))
+                ? "it " + met.measured()
+                : "it is untested";
     }
 
     private static String asExpected(Judged judged, Met met) {

@@ -103,7 +103,7 @@ public final class ShrinkCommand extends Subcommand {
         // A variant that is meant to break the promise is more useful than one in which it happens
         // to break.
         return broken.stream()
-                .filter(one -> one.judged().expectsBroken(one.finding().checker()))
+                .filter(one -> one.judged().expectsBroken(one.finding().subject()))
                 .findFirst()
                 .orElse(broken.get(0));
     }

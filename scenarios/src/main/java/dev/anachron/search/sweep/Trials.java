@@ -23,6 +23,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Limits;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Warning;
 import dev.anachron.report.Warnings;
 import dev.anachron.report.WithstoodFaults;
@@ -83,7 +84,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private final String clients;
 
     private final Pooling pooling;
-    private final String subject;
+    private final Subject subject;
 
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
@@ -325,7 +326,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         boolean ofAvailability = LoadNotices.asksAboutAvailability(judged)
                 || asked.stream()
                         .map(Measure::name)
-                        .anyMatch(LoadNotices.OF_AVAILABILITY::contains);
+                        .map(Subject::named)
+                        .anyMatch(Subject::isOfAvailability);
         List<Warning> caveats = Warnings.inSweep(judged);
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(

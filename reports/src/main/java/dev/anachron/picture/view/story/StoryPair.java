@@ -11,7 +11,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Rivals;
 import dev.anachron.report.RunSummary;
-import dev.anachron.report.Subjects;
 import dev.anachron.spi.RoleKind;
 
 import java.util.ArrayList;
@@ -84,7 +83,7 @@ public sealed interface StoryPair {
         private static Optional<StoryPair> of(Rivals two, List<Claim> bad, List<Claim> good) {
             return OutageScene.told(two.failure(), bad)
                     .or(() -> Optional.of(two.failure().dossier())
-                            .filter(run -> Subjects.isOfWholeRun(two.subject()))
+                            .filter(run -> two.subject().isOfWholeRun())
                             .map(OutageScene::ofWholeRun))
                     // Without faults, leaders and candidates, nothing would show why clients
                     // waited.

@@ -3,8 +3,8 @@ package dev.anachron.picture.view.sweep;
 import dev.anachron.base.Digits;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.report.Known;
 import dev.anachron.report.LateAnswers;
-import dev.anachron.report.Subjects;
 import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.report.Warning;
 import dev.anachron.sweep.Curve;
@@ -220,8 +220,7 @@ public final class SweepCharts {
         int size = (lines.size() + parts - 1) / parts;
         boolean ofOutages = lines.values().stream()
                 .flatMap(List::stream)
-                .anyMatch(one ->
-                        SelectedMeasure.wholeOf(one.quantity().name()).equals(Subjects.OUTAGE));
+                .anyMatch(one -> one.quantity().subject().whole().is(Known.OUTAGE));
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
             Map<String, List<Estimate>> some = new LinkedHashMap<>();
             lines.entrySet().stream()

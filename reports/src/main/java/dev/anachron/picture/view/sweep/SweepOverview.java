@@ -8,8 +8,8 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.report.Known;
 import dev.anachron.report.LoadNotices;
-import dev.anachron.report.Subjects;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
@@ -136,7 +136,7 @@ public final class SweepOverview {
     }
 
     private List<Source> outages() {
-        Source all = whole(Subjects.OUTAGE);
+        Source all = whole(Known.OUTAGE.key());
         return summary.showsWriteOutages()
                 ? List.of(
                         new Source(all.measure, "", "all requests", all.curve),

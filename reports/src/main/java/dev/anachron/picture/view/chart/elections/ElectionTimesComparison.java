@@ -14,6 +14,7 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Subject;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 
@@ -121,7 +122,7 @@ public final class ElectionTimesComparison implements Comparison {
                 .flatMap(variant -> Stream.concat(
                         variant.published().stream().map(Published::measure),
                         variant.expectations().stream().map(Expectation::subject)))
-                .anyMatch(measure -> measure.startsWith(ElectionTime.FAMILY));
+                .anyMatch(measure -> Subject.named(measure).isElectionTime());
     }
 
     private static List<Curve> curves(Report report) {

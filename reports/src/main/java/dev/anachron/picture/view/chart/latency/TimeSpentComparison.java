@@ -70,7 +70,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
 
     @Override
     public Optional<Figure> draw(Report report) {
-        boolean tail = OperationLatency.named(report.summary().subject())
+        boolean tail = OperationLatency.named(report.summary().subject().key())
                 .map(OperationLatency::percentile)
                 .filter(one -> one.perMille() > Percentile.P50.perMille())
                 .isPresent();

@@ -15,6 +15,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Known;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class StalenessDistributionChart extends AbstractChart implements C
     @Override
     public boolean applies(Judged judged) {
         return judged.measures().stream()
-                .anyMatch(one -> one.measure().equals("stale-reads") && one.value() > 0);
+                .anyMatch(one -> one.subject().is(Known.STALE_READS) && one.value() > 0);
     }
 
     @Override
