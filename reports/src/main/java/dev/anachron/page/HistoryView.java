@@ -68,7 +68,7 @@ public final class HistoryView {
                 List.of(),
                 new PublishedView("", List.of(), List.of()),
                 List.of(section()),
-                StoredSubject.NONE,
+                Subject.NONE,
                 reply,
                 SidesView.NONE,
                 new PicturedVariant(ANCHOR));
