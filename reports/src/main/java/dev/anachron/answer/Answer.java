@@ -68,13 +68,26 @@ public record Answer(String word, List<Part> parts, String more) {
             return new Answer("", List.of(new Part("Nothing ran.", "")), "");
         }
         List<Part> spoken = AuthorTemplates.of(report);
-        Answer reply = spoken.isEmpty() ? derived(report) : apart(spoken);
+        Answer reply = spoken.isEmpty() ? derived(report) : apart(withResult(spoken, report));
         return new Answer(
                 reply.word,
                 reply.parts,
                 (reply.more + " "
                                 + String.join(" ", report.summary().sentences(Warning.Kind.ANSWER)))
                         .strip());
+    }
+
+    /** An answer that no expectation checks may be false, so the result of the run follows it. */
+    private static List<Part> withResult(List<Part> spoken, Report report) {
+        List<Part> result = AuthorTemplates.areChecked(report)
+                ? List.of()
+                : new GeneratedAnswer(report).parts("");
+        List<Part> all = new ArrayList<>(spoken);
+        if (!result.isEmpty()) {
+            all.add(new Part(
+                    " Result of this run: " + new Answer("", result, "").text(), "second"));
+        }
+        return all;
     }
 
     /** Separates {@code Yes.} or another short answer from the rest. */

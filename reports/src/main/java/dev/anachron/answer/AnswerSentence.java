@@ -12,6 +12,11 @@ record AnswerSentence(String text, Rank rank, String role, int size, boolean add
         this(text, rank, role, 1, false);
     }
 
+    /** Whether the terminal leaves it out below the table. */
+    boolean repeatsTable() {
+        return role.equals(Answer.Part.TABLE) && rank != Rank.GRAVEST;
+    }
+
     /** The most important comes first. */
     enum Rank {
         /** The first result, a violation or a long outage. */
@@ -24,10 +29,12 @@ record AnswerSentence(String text, Rank rank, String role, int size, boolean add
         CAUSE,
         /** The result of a script's last step, which the picture may not show. */
         LAST_STEP,
-        /** The fault without which the harm does not happen. */
+        /** The fault without which the harm does not happen, if another sentence gives the cause. */
         FAULT,
         EXTRA,
         /** Whether the gravest harms occurred. It comes on top if the subject of a question is unknown, even below the table. */
-        GRAVEST
+        GRAVEST,
+        /** What other variants share and what they cost. It always comes on top, and displaces nothing. */
+        COMPARISON
     }
 }

@@ -21,6 +21,7 @@ import dev.anachron.scenario.Sentence.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The author's own sentences with the values of this run. A sentence is used only if the author
@@ -52,6 +53,17 @@ public final class AuthorTemplates {
             parts.addAll(filled);
         }
         return parts;
+    }
+
+    /** Whether the scenario as written and each variant that the answer names have an expectation. */
+    static boolean areChecked(Report report) {
+        AuthorTemplates spoken = new AuthorTemplates(report);
+        return Stream.concat(
+                        Stream.of(""),
+                        report.scenario().told().answer().stream()
+                                .flatMap(sentence -> sentence.variants().stream()))
+                .flatMap(name -> spoken.ran(name).stream())
+                .noneMatch(judged -> judged.expectations().isEmpty());
     }
 
     /** The sentence with values; empty if one is missing. */

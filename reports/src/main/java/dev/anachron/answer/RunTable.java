@@ -53,7 +53,7 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
         List<Table> parts = List.of(
                 steps, attempts, new LeaderTable(report).table(), latencies, outcomes.table());
         notes.addAll(report.summary().sentences(Warning.Kind.TABLE));
-        notes.addAll(requests.legend(latencies));
+        notes.addAll(requests.legend());
         notes.addAll(promises.legend(outcomes));
         return new RunTable(parts, notes, outcomes.common("variants"));
     }

@@ -41,7 +41,7 @@ class ReplyTest {
     void withoutAnAuthorTheStoryAnswers() {
         assertThat(SampleReport.PAGE.answer())
                 .matches(
-                        "In ‘local’, 161 of \\d+ reads were stale.* still believed that it was the leader\\. There was no outage\\.");
+                        "In ‘local’, 161 of \\d+ reads were stale.* still believed that it was the leader\\. In ‘lease-drift’, too, 161 of \\d+ reads were stale\\. There was no outage\\.");
         assertThat(SampleReport.PAGE.subject().name()).isEqualTo("stale-reads");
     }
 

@@ -45,7 +45,7 @@ class ShortOutputTest {
             three-latencies-one-name  | The p99 latency of sent and unsent writes was 394 ms       | p99 write latency
             who-wins                  | n2 lost the election of term 2                             | elections
             who-wins                  | n3 won the election of term 2                                 | requests
-            broken-bound              | In ‘estimate’ (bugs: lag-estimate), 211 of 359 reads were stale, by up to 3.6 s. | In ‘base’
+            broken-bound              | In ‘estimate’ (bugs: lag-estimate), 211 of 359 reads were stale, by up to 3.6 s. | In ‘base’ (
             kept-by-luck              | Held in this run: linearizability.                             | sequential
             kept-by-luck              | Not sent:                                     | counts as an outage
             slow-read                 | answered 1, after 402 ms.                                   | answered 1, after 2

@@ -238,6 +238,22 @@ public final class ShortAnswer {
         return selected.stream().limit(REASONS_AT_MOST).toList();
     }
 
+    /** Whether two stories show the same mechanism, whichever nodes and changes they are about. */
+    public static boolean haveSameMechanism(List<Claim> story, List<Claim> other) {
+        return mechanism(story).equals(mechanism(other));
+    }
+
+    /** @param stored whether a node that was behind had the write in its log */
+    private record Mechanism(Class<?> kind, boolean stored) {}
+
+    private static Optional<Mechanism> mechanism(List<Claim> story) {
+        return ranked(story).stream()
+                .findFirst()
+                .map(claim -> new Mechanism(
+                        claim.getClass(),
+                        claim instanceof ReplicationClaim.Behind behind && behind.logged()));
+    }
+
     private static List<Claim> ofWait(Claim end, Claims steps) {
         List<Stretch> stretches = end instanceof OutageClaim.Elections all
                 ? all.stretches()

@@ -17,14 +17,17 @@ public record LatencyRange(Sample sent, Sample due) {
 
     /** {@code 8.2 ms} or {@code > 300 ms} if it is narrow; otherwise {@code 4–404 ms}, or with a lower bound {@code 2 ms–1+ s}. */
     public String text() {
-        return isWide() ? bothEnds() : sent.shortText();
+        return text(isWide());
     }
 
-    /** The text in a row with a lower percentile, whose range must not reach beyond this number. */
-    public String textAfter(LatencyRange lower) {
-        return lower.isWide() && lower.due.nanos() > sent.nanos() && !sent.over()
-                ? bothEnds()
-                : text();
+    /** The text with both ends, or only with the measured one. */
+    public String text(boolean bothEnds) {
+        return bothEnds ? bothEnds() : sent.shortText();
+    }
+
+    /** Whether it needs both ends in a row with a lower percentile, whose range must not reach beyond this number. */
+    public boolean isWideAfter(LatencyRange lower) {
+        return isWide() || (lower.isWide() && lower.due.nanos() > sent.nanos() && !sent.over());
     }
 
     private String bothEnds() {

@@ -6,11 +6,14 @@ import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Request;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ClockChanged;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +22,8 @@ import java.util.stream.Stream;
 
 /** Tells by which rules and clocks nodes acted. */
 public record NodeRules(StoryBuilder story) {
+    private static final List<ConsistencyLevel> WITHOUT_CLOCK =
+            List.of(ConsistencyLevel.EVENTUAL, ConsistencyLevel.SESSION, ConsistencyLevel.LEADER);
 
     /** The rule by which the node of an operation served it. */
     Optional<Reason> of(Operation operation) {
@@ -80,6 +85,25 @@ public record NodeRules(StoryBuilder story) {
                 .filter(reason -> causes.contains(reason.cause()))
                 .findFirst()
                 .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
+    }
+
+    /** A node with a log looks at its clock for a read only to check a bound on staleness, or its lease. */
+    void tellClockOfRead(NodeId node, Exchange read) {
+        Sent asked = read.asked();
+        ConsistencyLevel level = asked != null && asked.message() instanceof Request request
+                ? request.level()
+                : ConsistencyLevel.STRONG;
+        long atNanos = read.answeredNanos();
+        // A lease is a duration, which a constant offset does not change.
+        if (level.equals(ConsistencyLevel.BOUNDED)
+                || (!WITHOUT_CLOCK.contains(level)
+                        && errorNanos(node, atNanos) != errorNanos(node, 0))) {
+            tellClock(node, atNanos);
+        }
+    }
+
+    private long errorNanos(NodeId node, long atNanos) {
+        return Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
     }
 
     /** A lease or a bound on staleness is only as good as the clock that measures it. */

@@ -282,7 +282,7 @@ public final class ReadStory {
         ReplicaState state = paths.copies.states.get(server);
         UnnotedLosses unnoted = new UnnotedLosses(story);
         if (story.trace().events().hasNoted(Fact.Role.class)) {
-            rules.tellClock(server, answeredNanos);
+            rules.tellClockOfRead(server, exchange);
             rules.of(answer).ifPresent(rules::tell);
         }
         if (FormerLeader.tell(server, answeredNanos, story)) {

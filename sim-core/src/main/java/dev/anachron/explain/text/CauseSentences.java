@@ -78,8 +78,12 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     Stream<Cause> wordings(boolean withRules) {
         Claim mechanism = mechanism().orElse(null);
         List<Cause> own = mechanism == null ? List.of() : wordings(mechanism);
-        if (own.isEmpty() || !withRules) {
-            return own.stream();
+        if (mechanism == null || own.isEmpty()) {
+            return Stream.empty();
+        }
+        List<Cause> plain = isQuoted(mechanism) && narrator.namesEntry(mechanism) ? List.of() : own;
+        if (!withRules) {
+            return plain.stream();
         }
         List<Cause> rules = Stream.of(
                         story.last(ReplicationClaim.Unrepaired.class),
@@ -97,9 +101,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         boolean ruleSuffices =
                 !own.get(0).ofDesign() && !(story.has(Conclusion.Stale.class) && nameFault());
         return Stream.of(
-                        rules.stream().flatMap(rule -> own.stream().map(one -> one.thenRule(rule))),
-                        clock.flatMap(error -> own.stream().map(one -> one.then(error))),
-                        own.stream(),
+                        rules.stream()
+                                .flatMap(rule -> plain.stream().map(one -> one.thenRule(rule))),
+                        clock.flatMap(error -> plain.stream().map(one -> one.then(error))),
+                        plain.stream(),
                         rules.stream().filter(rule -> ruleSuffices))
                 .flatMap(some -> some);
     }
@@ -201,9 +206,13 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         } else if (claim instanceof TransactionClaim.Deadlock) {
             return "Transactions waited for each other's locks in a deadlock.";
         }
-        return PLAIN.stream().anyMatch(kind -> kind.isInstance(claim))
+        return isQuoted(claim)
                 ? narrator.words(claim)
                 : SUMMARIES.getOrDefault(claim.getClass(), "");
+    }
+
+    private static boolean isQuoted(Claim claim) {
+        return PLAIN.stream().anyMatch(kind -> kind.isInstance(claim));
     }
 
     /** Names the other end if a partition cut only one link of a node. */
@@ -270,8 +279,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     private static List<Cause> outnumbered(ReplicationClaim.Outnumbered lost) {
         Cause ranked = Cause.design("One write was ranked below another by its "
                 + (lost.winner().isTime() ? "timestamp." : "version."));
+        // A write that was stamped later would also have won with right clocks.
         return Stream.of(lost.winner(), lost.loser())
                 .filter(one -> one.isTime()
+                        && lost.winner().atNanos() <= lost.loser().atNanos()
                         && one.errorNanos() != 0
                         && lost.winner().errorNanos() > lost.loser().errorNanos())
                 .max(Comparator.comparingLong(one -> Math.abs(one.errorNanos())))

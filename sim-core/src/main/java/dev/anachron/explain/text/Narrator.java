@@ -72,6 +72,13 @@ public final class Narrator {
         return new ConclusionSentences(notation).of((Conclusion) claim);
     }
 
+    /** Whether the sentence of a claim has the number of an entry, which only a story explains. */
+    boolean namesEntry(Claim claim) {
+        notation.beginSentence();
+        words(claim);
+        return notation.namedEntry();
+    }
+
     /** Some claims as one paragraph. */
     public String paragraph(List<? extends Claim> claims) {
         return claims.stream().map(one -> sentence(one).text()).collect(Collectors.joining(" "));

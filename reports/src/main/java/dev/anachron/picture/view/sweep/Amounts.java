@@ -18,9 +18,12 @@ public final class Amounts {
             return estimate.quantity().isChance() ? "untested" : result.reason();
         }
         String number = text(estimate.quantity(), result.value());
-        return estimate.quantity().latency().isPresent() && result.atLeast()
-                ? "> " + number
-                : result.marked(number);
+        return isBoundOfLatency(estimate) ? "> " + number : result.marked(number);
+    }
+
+    /** Whether its {@link #mean} has the sign of a lower bound. */
+    public static boolean isBoundOfLatency(Estimate estimate) {
+        return estimate.quantity().latency().isPresent() && estimate.result().atLeast();
     }
 
     public static String text(Quantity quantity, double value) {
