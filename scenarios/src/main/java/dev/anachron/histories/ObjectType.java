@@ -2,6 +2,8 @@ package dev.anachron.histories;
 
 import static dev.anachron.histories.Function.*;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.Command.Dequeue.Takes;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +59,10 @@ public enum ObjectType {
 
     public List<Function> functions() {
         return List.copyOf(functions);
+    }
+
+    public Command dequeue(String key) {
+        return new Command.Dequeue(key, this == UNORDERED_QUEUE ? Takes.ANY : Takes.FIRST);
     }
 
     /** The first type with all these operations, or {@link #AUTO}. */

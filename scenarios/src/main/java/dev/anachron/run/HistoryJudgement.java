@@ -3,6 +3,7 @@ package dev.anachron.run;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.ids.UniqueIds;
@@ -15,6 +16,7 @@ import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.History;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
+import dev.anachron.run.queue.UnorderedQueues;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,7 +66,9 @@ public final class HistoryJudgement {
                 .filter(checker -> needed.test(checker.name()))
                 .map(checker -> budget == null ? checker : checker.within(budget))
                 .toList();
-        return CheckerRunner.judge(checkers, Dossier.of(history));
+        return history.operations().stream().anyMatch(Operations::takesAnyItem)
+                ? UnorderedQueues.judge(checkers, history, budget)
+                : CheckerRunner.judge(checkers, Dossier.of(history));
     }
 
     /**

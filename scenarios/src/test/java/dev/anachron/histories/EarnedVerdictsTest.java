@@ -39,6 +39,13 @@ class EarnedVerdictsTest {
             linearizable        | valid    | 0 ok enqueue 11; 0 ok enqueue 12; 2 info dequeue nil; 1 ok drain [11]
             linearizable        | invalid  | 0 ok enqueue 11; 0 ok enqueue 12; 2 info dequeue nil; 1 ok drain []
             linearizable        | untested | 0 ok enqueue 11; 0 ok enqueue 12; 2 info drain nil; 1 ok drain []
+            linearizable        | invalid  | 0 ok enqueue 1; 1 info dequeue nil; 0 ok drain []; 0 ok dequeue 1
+            linearizable        | valid    | 0 ok enqueue 1; 0 ok enqueue 2; 1 ok dequeue 2; 1 ok drain [1]
+            sequential          | valid    | 0 ok enqueue 1; 0 ok drain []; 1 info dequeue nil
+            pram                | valid    | 0 ok enqueue 1; 0 ok drain []; 1 info dequeue nil
+            sequential          | invalid  | 0 ok enqueue 1; 1 ok enqueue 2; 1 ok drain []; 0 ok dequeue 2
+            causal              | invalid  | 0 ok enqueue 1; 0 ok enqueue 2; 1 ok dequeue 2; 1 ok enqueue 3; 2 ok dequeue 3; 2 ok drain []; 2 ok dequeue 1
+            pram                | valid    | 0 ok enqueue 1; 0 ok enqueue 2; 1 ok dequeue 2; 1 ok enqueue 3; 2 ok dequeue 3; 2 ok drain []; 2 ok dequeue 1
             read-your-writes    | untested | 6 ok add 10; 6 ok add 4; 5 ok read 4
             monotonic-reads     | untested | 6 ok add 10; 6 ok add 4; 5 ok read 4
             strict-serializable | valid    | 0 ok txn [[:r 3 nil] [:append 3 8] [:append 3 9] [:r 3 [8 9]]]

@@ -380,8 +380,23 @@ public sealed interface Command extends Described
         }
     }
 
-    /** Removes the first item of a queue and returns it; returns nothing if the queue is empty. */
-    record Dequeue(String key) implements Command {
+    /**
+     * Removes an item of a queue and returns it; returns nothing if the queue is empty. The state machine takes the first
+     * item, which every kind of queue allows.
+     */
+    record Dequeue(String key, Takes takes) implements Command {
+        /** Which item a queue may give. */
+        public enum Takes {
+            FIRST,
+            ANY,
+            /** Any, as a part of a drain: one dequeue for each item, and a last one that finds nothing. */
+            ALL
+        }
+
+        public Dequeue(String key) {
+            this(key, Takes.FIRST);
+        }
+
         @Override
         public Value appliedTo(Value before) {
             return Value.Listing.of(before).withoutFirst();

@@ -32,6 +32,12 @@ public final class Operations {
                 : operation.value();
     }
 
+    /** Whether it is a dequeue that need not take the first item. */
+    public static boolean takesAnyItem(Operation operation) {
+        return operation.command() instanceof Command.Dequeue dequeue
+                && dequeue.takes() != Command.Dequeue.Takes.FIRST;
+    }
+
     /** The item that a command puts into a collection; null for other commands. */
     public static @Nullable Value addedItem(Command command) {
         if (command instanceof Command.Insert insert) {

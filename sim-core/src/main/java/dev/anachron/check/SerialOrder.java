@@ -28,7 +28,7 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
     public static Optional<SerialOrder> of(History history, Predicate<String> held) {
         boolean realTime = held.test(LINEARIZABLE);
         if (!isSmall(history)
-                || hasUnorderedQueue(history)
+                || history.operations().stream().anyMatch(Operations::takesAnyItem)
                 || !(realTime || held.test(SEQUENTIAL))) {
             return Optional.empty();
         }
@@ -45,13 +45,6 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
                         <= OPERATIONS_AT_MOST
                 && history.operations().stream()
                         .noneMatch(one -> one.command() instanceof Command.Transaction);
-    }
-
-    /** Such a queue is judged as one queue per item, so an order would prove nothing to a reader. */
-    private static boolean hasUnorderedQueue(History history) {
-        return history.operations().stream()
-                .anyMatch(one -> one.command() instanceof Command.Enqueue put
-                        && put.argument().equals(put.key()));
     }
 
     public static boolean isOfClient(Operation operation) {

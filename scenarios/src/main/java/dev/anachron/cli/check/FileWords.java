@@ -28,7 +28,7 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
     @Override
     public String command(Operation operation) {
         String term = term(operation);
-        return term == null || operation.command() instanceof Command.Dequeue
+        return term == null
                 ? CommandWords.owned(operation.command())
                 : term;
     }
@@ -77,12 +77,8 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
         boolean frees = command instanceof Command.Delete
                 || (command instanceof Command.CompareAndSet swap
                         && swap.value().equals(Value.NIL));
-        boolean puts = command instanceof Command.Enqueue && command.argument().equals(key);
-        boolean gets =
-                command instanceof Command.Dequeue && operation.value().text().equals(key);
         return switch (type) {
             case LOCK -> takes ? "acquire " + key : frees ? "release " + key : null;
-            case UNORDERED_QUEUE -> puts ? "enqueue " + key : gets ? "dequeue → " + key : null;
             case UNIQUE_IDS -> takes ? "generate → " + key : null;
             default -> null;
         };

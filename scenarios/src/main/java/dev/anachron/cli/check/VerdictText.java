@@ -280,8 +280,7 @@ final class VerdictText {
     private static String size(History history, ObjectType type) {
         long clients =
                 history.operations().stream().map(Operation::client).distinct().count();
-        boolean oneObject = // each item and each id is an object of its own here
-                type == ObjectType.UNORDERED_QUEUE || type == ObjectType.UNIQUE_IDS;
+        boolean oneObject = type == ObjectType.UNIQUE_IDS; // each id is an object of its own here
         return Counts.grouped(history.operations().size(), "operation")
                 + size(clients, oneObject ? null : history.keys().size(), history::count);
     }

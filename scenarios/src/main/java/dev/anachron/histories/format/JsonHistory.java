@@ -401,7 +401,7 @@ public final class JsonHistory {
             case ACQUIRE -> new Command.Acquire(key);
             case RELEASE -> new Command.Release(key, Values.number(argument));
             case ENQUEUE -> new Command.Enqueue(key, value(argument));
-            case DEQUEUE -> new Command.Dequeue(key);
+            case DEQUEUE -> type.dequeue(key);
             case DRAIN, GENERATE, TRANSACTION -> throw new AssertionError("refused before");
         };
     }

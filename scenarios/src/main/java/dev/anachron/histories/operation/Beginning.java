@@ -99,15 +99,8 @@ public final class Beginning {
     /** The writes of initial values, in alphabetical order of the objects. */
     public List<Operation> changes() throws MalformedException {
         List<Command> commands = new ArrayList<>();
-        if (type == ObjectType.UNORDERED_QUEUE && initial != null) {
-            commands.addAll(Values.each(
-                    initial,
-                    "a list",
-                    item -> new Command.Enqueue(item.text(), Values.queued(item))));
-        } else {
-            for (String key : uses.keySet()) {
-                commands.addAll(changes(key, uses.get(key)));
-            }
+        for (String key : uses.keySet()) {
+            commands.addAll(changes(key, uses.get(key)));
         }
         long firstNanos = operations.isEmpty() ? 0 : operations.get(0).invokedNanos();
         List<Operation> changes = new ArrayList<>();

@@ -37,6 +37,15 @@ record OperationPayload(
         if (names.keyed()) {
             throw one.place.wrong("this has no :key, which other operations have; expected one");
         }
+        if (one.function == Function.CAS
+                && one.argument instanceof Edn.Vec flat
+                && flat.items().size() == 3) {
+            List<String> parts = flat.items().stream().map(Edn::shortened).toList();
+            throw Edn.expected(
+                    flat,
+                    "[key [expected new]], here [" + parts.get(0) + " [" + parts.get(1) + " " + parts.get(2) + "]]"
+                            + (names.tupled() ? "" : ", or [expected new]"));
+        }
         if (!names.tupled()) {
             return agreed(one, ONLY, one.function, one.argument, result);
         }

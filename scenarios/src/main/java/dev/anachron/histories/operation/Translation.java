@@ -15,8 +15,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,13 +27,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates recorded operations into {@link Command}s.
  *
- * <p>Operations without a command of their own become equivalent ones. An unordered queue becomes
- * one queue for each item, since only an item's own operations matter to it. An id becomes an
+ * <p>Operations without a command of their own become equivalent ones. An id becomes an
  * object that only one client may create. A lock without a lease becomes a register that is set if
  * it is empty.
  */
 public final class Translation {
-    /** The name for an operation without an item or id, because it got no answer. */
+    /** The name for an operation without an id, because it got no answer. */
     private static final String NONE = "?";
 
     /** An error that means that a value was not the expected one, such as Maelstrom's error 22. */
@@ -64,11 +61,6 @@ public final class Translation {
     private final Map<String, NodeId> parties = new HashMap<>();
     /** By counter, the sum of all additions without their signs. */
     private final Map<String, Long> counted = new HashMap<>();
-
-    private final Map<String, UnorderedQueue> queues = new HashMap<>();
-
-    /** The empty answers that end drains with items. They are kept only if they missed an item. */
-    private final BitSet endsOfDrains = new BitSet();
 
     private final List<Operation> operations;
     private final List<Integer> lines;
@@ -241,45 +233,13 @@ public final class Translation {
                     throw one.place.wrong(type.refusal(one.function));
                 }
                 OperationPayload said = OperationPayload.of(one, names);
-                int first = operations.size();
                 if (one.function == Function.DRAIN) {
                     drained(one, said);
                 } else {
                     add(one, command(one, said), said);
                 }
-                for (int i = first; unordered() && i < operations.size(); i++) {
-                    queues.computeIfAbsent(said.key(), unused -> new UnorderedQueue())
-                            .add(operations.get(i), one.function == Function.DRAIN);
-                }
             } catch (MalformedException e) {
                 findings.add(e);
-            }
-        }
-        if (unordered()) {
-            assignEmptyAnswers();
-        }
-    }
-
-    public Collection<UnorderedQueue> queues() {
-        return queues.values();
-    }
-
-    /** Gives each empty answer of an unordered queue to the queue of an item that it missed. */
-    private void assignEmptyAnswers() {
-        Map<Integer, String> missed = new HashMap<>();
-        queues.values().forEach(queue -> missed.putAll(queue.missed()));
-        List<Operation> all = List.copyOf(operations);
-        List<Integer> allLines = List.copyOf(lines);
-        operations.clear();
-        lines.clear();
-        for (Operation one : all) {
-            String item = missed.get(one.id());
-            if (item != null || !endsOfDrains.get(one.id())) {
-                Operation assigned = item == null
-                        ? one
-                        : one.part(new Command.Dequeue(item), one.outcome(), one.value());
-                operations.add(assigned.numbered(operations.size()));
-                lines.add(allLines.get(one.id()));
             }
         }
     }
@@ -308,15 +268,19 @@ public final class Translation {
 
     /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
     private void drained(Recorded one, OperationPayload said) throws MalformedException {
+        if (type != ObjectType.UNORDERED_QUEUE) {
+            throw one.place.wrong("a :drain in a history that has other objects than queues; expected only "
+                    + ":enqueue, :dequeue and :drain");
+        }
+        Command take = new Command.Dequeue(said.key(), Command.Dequeue.Takes.ALL);
         Edn result = said.result();
         List<Edn> items = result == null || result instanceof Edn.Nil
                 ? List.of()
                 : Values.each(result, "a list of what came out", item -> item);
         for (Edn item : items) {
-            add(one, new Command.Dequeue(itemKey(said, item)), one.outcome, Values.queued(item));
+            add(one, take, one.outcome, Values.queued(item));
         }
-        endsOfDrains.set(operations.size(), !items.isEmpty());
-        add(one, new Command.Dequeue(NONE), one.outcome, Value.NIL);
+        add(one, take, one.outcome, Value.NIL);
     }
 
     private void add(Recorded one, Command command, OperationPayload said)
@@ -413,9 +377,8 @@ public final class Translation {
             case PUT_IF_ABSENT -> new Command.PutIfAbsent(key, Values.of(argument));
             case ACQUIRE -> locks.acquire(said);
             case RELEASE -> locks.release(said);
-            case ENQUEUE ->
-                new Command.Enqueue(unordered() ? itemKey(said, argument) : key, queued(argument));
-            case DEQUEUE -> new Command.Dequeue(unordered() ? itemKey(said, said.result()) : key);
+            case ENQUEUE -> new Command.Enqueue(key, queued(argument));
+            case DEQUEUE -> type.dequeue(key);
             case GENERATE ->
                 new Command.PutIfAbsent(
                         said.result() == null ? NONE : said.result().text(), one.process.number());
@@ -438,18 +401,6 @@ public final class Translation {
     private static Value queued(Edn item) throws MalformedException {
         Values.written(item);
         return Values.queued(item);
-    }
-
-    private boolean unordered() {
-        return type == ObjectType.UNORDERED_QUEUE;
-    }
-
-    /** The name of the queue for this item. */
-    private String itemKey(OperationPayload said, @Nullable Edn item) {
-        if (item == null || item instanceof Edn.Nil) {
-            return NONE;
-        }
-        return names.tupled() ? said.key() + " " + item.text() : item.text();
     }
 
     private static long token(Recorded one) throws MalformedException {

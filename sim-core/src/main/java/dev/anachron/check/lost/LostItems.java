@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -26,17 +27,24 @@ final class LostItems {
         private final List<Operation> out = new ArrayList<>();
     }
 
+    private record Name(String queue, Value item) {}
+
     private LostItems() {}
 
     static Verdict judge(
             History history, Predicate<Operation> drained, Predicate<Operation> doubtful) {
-        Map<Value, Item> items = new LinkedHashMap<>();
+        Map<Name, Item> items = new LinkedHashMap<>();
         long unknown = 0;
         for (Operation operation : history.operations()) {
+            String queue = operation.command().key();
             if (operation.command() instanceof Command.Enqueue enqueue) {
-                items.computeIfAbsent(enqueue.item(), item -> new Item()).in.add(operation);
+                items.computeIfAbsent(new Name(queue, enqueue.item()), item -> new Item())
+                        .in
+                        .add(operation);
             } else if (operation.ok() && !Value.isEmpty(operation.value())) {
-                items.computeIfAbsent(operation.value(), item -> new Item()).out.add(operation);
+                items.computeIfAbsent(new Name(queue, operation.value()), item -> new Item())
+                        .out
+                        .add(operation);
             } else if (operation.outcome() == Outcome.INFO) {
                 unknown++;
             }
@@ -45,21 +53,21 @@ final class LostItems {
     }
 
     private static Verdict verdict(
-            Map<Value, Item> items,
+            Map<Name, Item> items,
             long unknown,
             Predicate<Operation> drained,
             Predicate<Operation> doubtful,
             OperationWords words) {
-        List<Value> lost = new ArrayList<>();
+        List<Name> lost = new ArrayList<>();
         long again = 0;
         long certain = 0;
         long kept = 0;
-        for (Map.Entry<Value, Item> one : items.entrySet()) {
+        for (Map.Entry<Name, Item> one : items.entrySet()) {
             Item item = one.getValue();
             if (item.in.isEmpty()) {
                 Operation out = item.out.get(0);
                 return Verdict.invalid(
-                        one.getKey().text() + " came out, but had never been put in.",
+                        one.getKey().item().text() + " came out, but had never been put in.",
                         List.of(NothingLost.evidence(out, words.text(out))));
             }
             long acknowledged =
@@ -81,20 +89,15 @@ final class LostItems {
                             + (kept == 1 ? "the only item" : "all " + kept + " items")
                             + " that had been acknowledged came out." + twice);
         }
-        Value first = lost.get(0);
+        String named = NothingLost.named(lost.stream().map(Name::item).toList());
         if (certain <= unknown) {
-            return Verdict.unknown(NothingLost.named(lost) + " missing, but the outcome of "
+            return Verdict.unknown(named + " missing, but the outcome of "
                     + Counts.of(unknown, "attempt")
                     + " to take something out is not known.");
         }
-        Item item = items.get(first);
+        Operation in = Objects.requireNonNull(items.get(lost.get(0))).in.get(0);
         return Verdict.invalid(
-                NothingLost.named(lost) + " lost: acknowledged, but never taken out." + twice,
-                item == null
-                        ? List.of()
-                        : item.in.stream()
-                                .limit(1)
-                                .map(in -> NothingLost.evidence(in, words.text(in)))
-                                .toList());
+                named + " lost: acknowledged, but never taken out." + twice,
+                List.of(NothingLost.evidence(in, words.text(in))));
     }
 }

@@ -1,0 +1,153 @@
+package dev.anachron.run.queue;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.SearchResult;
+import dev.anachron.run.queue.Bags.Fit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for an order of steps in which bags give their answers, as Wing and Gong (1993) do, and remembers the states that led
+ * nowhere. It tries the step with the earliest answer first.
+ */
+final class BagSearch {
+    private static final long LAST_CHOICE = Long.MAX_VALUE;
+
+    private final List<Step> steps;
+    private final boolean realTime;
+    private final Bags bags;
+    private final List<List<Integer>> next = new ArrayList<>();
+    private final int[] waitsFor;
+    private final int[] placeByAnswer;
+
+    /** The steps that wait for no other one of their client, in the order of their calls. */
+    private final NavigableSet<Integer> ready = new TreeSet<>();
+
+    private final Deque<Choice> order = new ArrayDeque<>();
+    private final Set<Long> deadEnds = new HashSet<>();
+    private long work;
+    private int longest = -1;
+    private List<Step> stuck = List.of();
+
+    /** @param rank its place among the choices in its state */
+    private record Choice(int step, long rank) {}
+
+    BagSearch(List<Step> steps, boolean realTime) {
+        this.steps = steps;
+        this.realTime = realTime;
+        this.bags = new Bags(steps);
+        this.waitsFor = new int[steps.size()];
+        this.placeByAnswer = new int[steps.size()];
+        Map<Integer, List<Integer>> nextById = new HashMap<>();
+        for (Step step : steps) {
+            next.add(nextById.computeIfAbsent(step.id(), unused -> new ArrayList<>()));
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            for (int before : steps.get(i).after()) {
+                nextById.computeIfAbsent(before, unused -> new ArrayList<>()).add(i);
+                waitsFor[i]++;
+            }
+            if (waitsFor[i] == 0) {
+                ready.add(i);
+            }
+        }
+        List<Integer> byAnswer = IntStream.range(0, steps.size())
+                .boxed()
+                .sorted(Comparator.comparingLong(i -> steps.get(i).answered()))
+                .toList();
+        for (int place = 0; place < steps.size(); place++) {
+            placeByAnswer[byAnswer.get(place)] = place;
+        }
+    }
+
+    /** @param budget the number of dead ends after which it gives up */
+    SearchResult run(long budget) {
+        long tried = -1;
+        while (order.size() < steps.size()) {
+            if (deadEnds.size() > budget || work / 100 > budget + steps.size()) {
+                return SearchResult.OPEN;
+            }
+            Choice choice = deadEnds.contains(bags.fingerprint()) ? null : choice(tried);
+            if (choice != null) {
+                make(choice);
+                tried = -1;
+                continue;
+            }
+            deadEnds.add(bags.fingerprint());
+            if (order.size() > longest) {
+                longest = order.size();
+                stuck = ready.stream().map(steps::get).toList();
+            }
+            if (order.isEmpty()) {
+                return SearchResult.NONE;
+            }
+            tried = undo();
+        }
+        return SearchResult.FITS;
+    }
+
+    /** The steps that the longest order could not go on with. */
+    List<Step> stuck() {
+        return stuck;
+    }
+
+    /** The best choice after the one of this rank; null if there is none. */
+    private @Nullable Choice choice(long tried) {
+        if (tried == LAST_CHOICE) {
+            return null;
+        }
+        Choice best = null;
+        long firstAnswer = SimTime.NEVER;
+        for (int step : ready) {
+            if (realTime && steps.get(step).called() > firstAnswer) {
+                break;
+            }
+            work++;
+            firstAnswer = Math.min(firstAnswer, steps.get(step).answered());
+            Fit fit = bags.fit(step);
+            if (fit == Fit.SAFE) {
+                return new Choice(step, LAST_CHOICE);
+            }
+            long rank = placeByAnswer[step] + (fit == Fit.COSTLY ? (long) steps.size() : 0);
+            if (fit != Fit.IMPOSSIBLE && rank > tried && (best == null || rank < best.rank)) {
+                best = new Choice(step, rank);
+            }
+        }
+        return best;
+    }
+
+    private void make(Choice choice) {
+        order.push(choice);
+        bags.make(choice.step);
+        ready.remove(choice.step);
+        for (int later : next.get(choice.step)) {
+            work++;
+            if (--waitsFor[later] == 0) {
+                ready.add(later);
+            }
+        }
+    }
+
+    /** Takes the last choice back, and returns its rank. */
+    private long undo() {
+        Choice choice = order.pop();
+        bags.undo();
+        ready.add(choice.step);
+        for (int later : next.get(choice.step)) {
+            waitsFor[later]++;
+            ready.remove(later);
+        }
+        return choice.rank;
+    }
+}

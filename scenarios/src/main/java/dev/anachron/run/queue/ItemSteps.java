@@ -1,0 +1,35 @@
+package dev.anachron.run.queue;
+
+import dev.anachron.run.queue.Step.Item;
+import dev.anachron.run.queue.Step.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The steps that may have put an item in, and those that took it out, in the order of their calls. */
+record ItemSteps(List<Step> puts, List<Step> takes) {
+    static final ItemSteps NONE = new ItemSteps(List.of(), List.of());
+
+    static Map<Item, ItemSteps> of(List<Step> steps) {
+        Map<Item, ItemSteps> items = new LinkedHashMap<>();
+        for (Step step : steps) {
+            if (step.kind().puts() || step.kind() == Kind.TAKE) {
+                ItemSteps of = items.computeIfAbsent(
+                        step.item(), unused -> new ItemSteps(new ArrayList<>(), new ArrayList<>()));
+                (step.kind().puts() ? of.puts : of.takes).add(step);
+            }
+        }
+        return items;
+    }
+
+    /** Whether it is known which enqueue a dequeue of this item undid. */
+    boolean unique() {
+        return puts.size() == 1;
+    }
+
+    /** Whether a dequeue of unknown outcome can have taken one. */
+    boolean spare() {
+        return puts.size() > takes.size();
+    }
+}

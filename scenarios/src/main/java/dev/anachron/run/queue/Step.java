@@ -1,0 +1,136 @@
+package dev.anachron.run.queue;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.ProgramOrder;
+import dev.anachron.check.SerialOrder;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What an operation does to a bag.
+ *
+ * @param item {@link Value#NIL} if it names none
+ * @param called the moment of its call, by {@link ProgramOrder}
+ * @param answered the moment of its answer; {@link SimTime#NEVER} for an unknown outcome
+ * @param after the numbers of the operations that its client's order puts right before it
+ */
+record Step(
+        Operation operation,
+        Kind kind,
+        Item item,
+        long called,
+        long answered,
+        List<Integer> after) {
+    enum Kind {
+        PUT,
+        MAYBE_PUT,
+        TAKE,
+        EMPTY,
+        MAYBE_TAKE,
+        /** A dequeue of another session, whose answer a view need not explain. */
+        FOREIGN_TAKE;
+
+        boolean puts() {
+            return this == PUT || this == MAYBE_PUT;
+        }
+    }
+
+    /** Equal items of one queue cannot be told apart. */
+    record Item(String queue, Value value) {
+        /** Stands for the whole queue. */
+        Item none() {
+            return new Item(queue, Value.NIL);
+        }
+    }
+
+    /**
+     * The steps of the operations that did not fail, in the order of their calls. A drain takes its items one by one, in any
+     * order, and then finds nothing.
+     */
+    static List<Step> of(List<Operation> operations) {
+        List<List<Operation>> calls = calls(operations);
+        ProgramOrder order =
+                ProgramOrder.of(calls.stream().map(call -> call.get(0)).toList());
+        Map<NodeId, List<Integer>> lasts = new HashMap<>();
+        List<Integer> initial = List.of();
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < calls.size(); i++) {
+            Operation first = calls.get(i).get(0);
+            if (first.outcome() == Outcome.FAIL) {
+                continue;
+            }
+            List<Integer> before = lasts.getOrDefault(first.client(), initial);
+            List<Integer> parts = new ArrayList<>();
+            for (Operation one : calls.get(i)) {
+                Kind kind = kind(one);
+                Value value = one.command() instanceof Command.Enqueue put ? put.item() : one.value();
+                steps.add(new Step(
+                        one,
+                        kind,
+                        new Item(one.command().key(), value),
+                        order.called(i),
+                        one.ok() ? order.answered(i) : SimTime.NEVER,
+                        kind == Kind.EMPTY && !parts.isEmpty() ? List.copyOf(parts) : before));
+                parts.add(one.id());
+            }
+            List<Integer> last = List.of(parts.get(parts.size() - 1));
+            if (!SerialOrder.isOfClient(first)) {
+                initial = last;
+            } else if (first.ok()) {
+                lasts.put(first.client(), last);
+            }
+        }
+        return steps;
+    }
+
+    /** The operations of each call. Only a drain has several. */
+    private static List<List<Operation>> calls(List<Operation> operations) {
+        List<List<Operation>> calls = new ArrayList<>();
+        int from = 0;
+        for (int to = 1; to <= operations.size(); to++) {
+            Operation last = operations.get(to - 1);
+            boolean goesOn = to < operations.size()
+                    && drains(last)
+                    && kind(last) == Kind.TAKE
+                    && operations.get(to).client().equals(last.client())
+                    && operations.get(to).invokedNanos() == last.invokedNanos();
+            if (!goesOn) {
+                calls.add(operations.subList(from, to));
+                from = to;
+            }
+        }
+        return calls;
+    }
+
+    private static Kind kind(Operation one) {
+        if (one.command() instanceof Command.Enqueue) {
+            return one.ok() ? Kind.PUT : Kind.MAYBE_PUT;
+        }
+        return !one.ok() ? Kind.MAYBE_TAKE : one.value().equals(Value.NIL) ? Kind.EMPTY : Kind.TAKE;
+    }
+
+    private static boolean drains(Operation one) {
+        return one.command() instanceof Command.Dequeue dequeue
+                && dequeue.takes() == Command.Dequeue.Takes.ALL;
+    }
+
+    /** Whether it is the end of a drain, or a drain of unknown outcome. */
+    boolean takesAll() {
+        return drains(operation) && kind(operation) != Kind.TAKE;
+    }
+
+    int id() {
+        return operation.id();
+    }
+
+    Step as(Kind other, Item otherItem, List<Integer> otherAfter) {
+        return new Step(operation, other, otherItem, called, answered, otherAfter);
+    }
+}

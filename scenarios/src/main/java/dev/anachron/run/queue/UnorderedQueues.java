@@ -1,0 +1,193 @@
+package dev.anachron.run.queue;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Checker;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.SearchResult;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lattice.CheckerRunner;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
+import dev.anachron.run.queue.Step.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges a history of unordered queues. The usual checkers take a queue for first in, first out. That is one way for a bag to
+ * answer, so what they accept holds, but what they reject may hold, too.
+ */
+public final class UnorderedQueues {
+    private static final String LINEARIZABLE = "linearizable";
+    private static final String SEQUENTIAL = "sequential";
+    private static final String CAUSAL = "causal";
+    private static final String PRAM = "pram";
+    private static final long BUDGET = 300_000;
+
+    /** The views of all sessions together may have this many steps. */
+    private static final long VIEWED_AT_MOST = 200_000;
+
+    private static final Verdict OUT_OF_BUDGET =
+            Verdict.unknown("Undecided: the search for an order had used up its budget.");
+    private static final Verdict NOT_KNOWN = Verdict.unknown(
+            "No breach was found, but the dequeues of an unordered queue do not tell which changes they saw.");
+
+    private final History history;
+    private final OperationWords words;
+    private final List<Step> steps;
+    private final long budget;
+
+    private UnorderedQueues(History history, long budget) {
+        this.history = history;
+        this.words = history.words();
+        this.steps = Step.of(history.operations());
+        this.budget = budget;
+    }
+
+    /**
+     * The verdicts of these checkers' models.
+     *
+     * @param budget the budget of each search; null for the default
+     */
+    public static Map<String, Verdict> judge(
+            List<Checker> checkers, History history, @Nullable Long budget) {
+        return new UnorderedQueues(history, budget == null ? BUDGET : budget).judge(checkers);
+    }
+
+    private Map<String, Verdict> judge(List<Checker> checkers) {
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        checkers.forEach(checker -> verdicts.put(checker.name(), NOT_KNOWN));
+        for (String model : List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM)) {
+            if (isOpen(CheckerRunner.closed(verdicts), model)) {
+                verdicts.put(model, asBags(model));
+            }
+        }
+        // Their reasons tell whether anything tested the promises about reads.
+        Map<String, Verdict> closed = CheckerRunner.closed(verdicts);
+        List<Checker> rest = checkers.stream()
+                .filter(one -> isOpen(closed, one.name()) || !ordersDequeues(one.name()))
+                .filter(one -> !one.name().equals(LINEARIZABLE)
+                        || steps.stream().noneMatch(Step::takesAll))
+                .toList();
+        CheckerRunner.judge(rest, Dossier.of(history)).forEach((model, verdict) -> {
+            if (verdict.status() == Status.VALID || !ordersDequeues(model)) {
+                verdicts.put(model, verdict);
+            }
+        });
+        return CheckerRunner.closed(verdicts);
+    }
+
+    private static boolean ordersDequeues(String model) {
+        return List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM, "causal-convergence").contains(model);
+    }
+
+    private static boolean isOpen(Map<String, Verdict> verdicts, String model) {
+        return verdicts.containsKey(model) && verdicts.get(model).status() == Status.UNKNOWN;
+    }
+
+    private Verdict asBags(String model) {
+        return switch (model) {
+            case LINEARIZABLE -> linearizable();
+            case SEQUENTIAL -> sequential();
+            default -> inViews(model.equals(CAUSAL));
+        };
+    }
+
+    /** A history is linearizable if each of its queues is. */
+    private Verdict linearizable() {
+        Map<String, List<Operation>> queues = history.operations().stream()
+                .collect(Collectors.groupingBy(one -> one.command().key(), TreeMap::new, Collectors.toList()));
+        Verdict holds = holds("Every operation fits an order of single steps on a bag of items.");
+        List<Verdict> verdicts = new ArrayList<>();
+        for (List<Operation> queue : queues.values()) {
+            List<Step> own = Step.of(queue);
+            Counting counting = new Counting(own, words);
+            verdicts.add(counting.inRealTime()
+                    .orElseGet(() -> counting.isComplete()
+                            ? holds
+                            : search(own, true, holds,
+                                    "No order lets each operation take effect between its call and its return")));
+        }
+        return Collections.max(verdicts, Comparator.comparing(Verdict::status));
+    }
+
+    private Verdict sequential() {
+        return new Counting(steps, words)
+                .inAnyOrder()
+                .orElseGet(() -> search(
+                        steps,
+                        false,
+                        holds("All operations fit one order that keeps that of every client."),
+                        "No order of all operations keeps that of every client"));
+    }
+
+    private Verdict inViews(boolean causal) {
+        List<NodeId> sessions = steps.stream()
+                .filter(step -> step.kind() == Kind.TAKE || step.kind() == Kind.EMPTY)
+                .map(step -> step.operation().client())
+                .distinct()
+                .toList();
+        if ((long) sessions.size() * steps.size() > VIEWED_AT_MOST) {
+            return OUT_OF_BUDGET;
+        }
+        Verdict holds = holds("Each client's answers fit an order of all changes.");
+        Verdict verdict = holds;
+        for (NodeId session : sessions) {
+            View view = View.of(session, steps, causal);
+            Verdict own = new Counting(view.steps(), words)
+                    .inAnyOrder()
+                    .orElseGet(() -> {
+                        Verdict found = search(view.steps(), false, holds,
+                                "In " + session + "'s view, no order of the changes keeps "
+                                        + (causal ? "causes before their effects" : "that of every client"));
+                        return (found.status() == Status.VALID ? view.fitProves() : view.noneProves())
+                                ? found
+                                : NOT_KNOWN;
+                    });
+            if (own.status() == Status.INVALID || own.equals(OUT_OF_BUDGET)) {
+                return own;
+            }
+            verdict = own.status() == Status.UNKNOWN ? own : verdict;
+        }
+        return verdict;
+    }
+
+    private Verdict search(List<Step> some, boolean realTime, Verdict holds, String noOrder) {
+        BagSearch search = new BagSearch(some, realTime);
+        SearchResult result = search.run(budget);
+        if (result != SearchResult.NONE) {
+            return result == SearchResult.FITS ? holds : OUT_OF_BUDGET;
+        }
+        Optional<Step> stuck = search.stuck().stream().min(Comparator.comparingLong(Step::answered));
+        int at = stuck.map(Step::id).orElse(0);
+        return Breach.of(
+                noOrder + " and gives these answers."
+                        + stuck.map(step -> " The longest attempt ends before "
+                                        + words.text(step.operation()) + ".")
+                                .orElse(""),
+                Stream.concat(
+                        stuck.stream(),
+                        some.stream().sorted(Comparator.comparingInt(step -> Math.abs(step.id() - at)))),
+                words);
+    }
+
+    /** A drain of unknown outcome explains any empty answer. */
+    private Verdict holds(String reason) {
+        boolean excused =
+                steps.stream().anyMatch(step -> step.kind() == Kind.MAYBE_TAKE && step.takesAll());
+        return steps.stream()
+                        .anyMatch(step -> step.kind() == Kind.TAKE || (step.kind() == Kind.EMPTY && !excused))
+                ? Verdict.valid(reason)
+                : Verdict.untested(reason + " No dequeue had an answer that could have been wrong.");
+    }
+}
