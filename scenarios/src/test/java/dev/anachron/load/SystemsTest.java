@@ -1,6 +1,7 @@
 package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
@@ -77,6 +78,15 @@ class SystemsTest {
                 .variants()
                 .get(0)
                 .setup();
+    }
+
+    @Test
+    void aLevelThatTheModelLeavesOutIsNotDenied() {
+        String yaml = "duration: 1s\ncluster: { system: cassandra, nodes: 3 }\nclients: [{ name: c, consistency: { reads: LOCAL_SERIAL } }]";
+        assertThatThrownBy(() -> setup(yaml))
+                .hasMessageContaining("cassandra has the level 'LOCAL_SERIAL', but the model leaves it out; expected one of ONE,");
+        assertThatThrownBy(() -> setup(yaml.replace("LOCAL_", "REMOTE_")))
+                .hasMessageContaining("cassandra offers no level 'REMOTE_SERIAL'");
     }
 
     @ParameterizedTest

@@ -309,7 +309,9 @@ public final class SystemInPlace {
         List<String> names = profile.levels(kind);
         problems.add(
                 given.place(),
-                profile.name() + " offers no level " + Text.quoted(level) + " for " + kind
+                (profile.leavesOut(level)
+                                ? profile.name() + " has the level " + Text.quoted(level) + ", but the model leaves it out"
+                                : profile.name() + " offers no level " + Text.quoted(level) + " for " + kind)
                         + (names.isEmpty()
                                 ? ": all its " + kind + " are alike; expected none"
                                 : Nearest.expectation(level, names)));

@@ -77,6 +77,13 @@ public record SystemProfile(String name, Mapping tree) {
                 .toList();
     }
 
+    /** Whether the system has a level that the model leaves out. */
+    boolean leavesOut(String level) {
+        return Fields.items(tree.value("left-out")).stream()
+                .flatMap(line -> Fields.items(Tree.mappingOf(line, line.place()).value("levels")).stream())
+                .anyMatch(name -> Tree.textOf(name).equalsIgnoreCase(level));
+    }
+
     /** The differences from the vendor's defaults, in sentences with code between backticks. */
     public List<String> departures() {
         return departuresThat(line -> true);
