@@ -90,6 +90,9 @@ public record TableNumbers(
     /** 1 if no client skips requests while it waits for an answer, otherwise 0. */
     public static final String ALL_OPEN = "clients.open";
 
+    /** Only for a run in which such a client's workload needs each answer: 1. */
+    public static final String NEEDS_ANSWERS = "clients.sequential";
+
     /** Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0. With faults, elections count from the first one on. */
     public static final String NOBODY_ELECTED = "nobody-elected";
 
@@ -111,6 +114,9 @@ public record TableNumbers(
         SortedMap<String, Double> numbers = measuring(run);
         numbers.put(FEW_STEPS, OfferedLoad.showsAvailability(judged) ? 0.0 : 1.0);
         numbers.put(ALL_OPEN, OfferedLoad.hasClosedClients(judged) ? 0.0 : 1.0);
+        if (OfferedLoad.needsAnswers(judged)) {
+            numbers.put(NEEDS_ANSWERS, 1.0);
+        }
         if (run.history().operations().isEmpty() && judged.hasRoles()) {
             addElected(run, numbers);
         }

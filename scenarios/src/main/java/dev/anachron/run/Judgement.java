@@ -175,7 +175,9 @@ public final class Judgement {
         boolean instead = own.stream()
                 .anyMatch(one -> simulated.variant().expects(one.name())
                         || one.concerns(simulated.run().history()));
+        boolean logs = simulated.variant().setup().usesLogs();
         return Stream.concat(own.stream(), models.stream().filter(isAsked.or(model -> !instead)))
+                .filter(checker -> !logs || Checkers.appliesToLogs(checker.name()))
                 .toList();
     }
 

@@ -85,6 +85,8 @@ class CatalogueReferenceTest {
         Checkers.TRANSACTIONS.forEach(checker -> row(checker.name(), checker.promise()));
         table("## Promises about coordination services", "name", "promise");
         Checkers.COORDINATION.forEach(checker -> row(checker.name(), checker.promise()));
+        table("## Promises of workloads", "name", "promise");
+        Checkers.OF_WORKLOADS.forEach(checker -> row(checker.name(), checker.promise()));
         table("## Numbers (compared, for example `\"> 0\"`)", "name", "meaning");
         numbers()
                 .forEach((meaning, names) ->

@@ -106,6 +106,14 @@ public final class Checkers {
         return OF_STEPS.stream().anyMatch(checker -> checker.name().equals(name));
     }
 
+    /** Whether a promise can be judged if clients use logs. Other promises about answers know no send or poll. */
+    public static boolean appliesToLogs(String name) {
+        return all().stream()
+                .filter(checker -> checker.name().equals(name))
+                .allMatch(checker -> checker instanceof OrderedLogs
+                        || (checker.needsTrace() && checker != DURABILITY));
+    }
+
     /** All of them. */
     public static List<Checker> all() {
         return Stream.of(

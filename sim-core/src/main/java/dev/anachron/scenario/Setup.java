@@ -3,6 +3,7 @@ package dev.anachron.scenario;
 import dev.anachron.base.Command;
 import dev.anachron.base.Distribution;
 import dev.anachron.base.Latency;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -384,6 +385,12 @@ public record Setup(
         }
         script.forEach(step -> kinds.add(step.command().getClass()));
         return kinds;
+    }
+
+    /** Whether a workload or the script sends requests to logs. */
+    public boolean usesLogs() {
+        return commands().contains(LogRequest.class)
+                || script.stream().anyMatch(step -> step.command() instanceof LogRequest);
     }
 
     /**

@@ -158,7 +158,7 @@ public final class SyllabusReader {
             problems.wrongKind(goal, "'goal'", "expectations such as { stale-reads: \"= 0\" }");
         } else {
             Catalogues known = Catalogues.standard();
-            new ExpectReader(problems, known.checkers(), known.checkers(), known.measures())
+            new ExpectReader(problems, known.checkers(), known.checkers(), false, known.measures())
                     .read(goal);
         }
         return goal == null ? "" : TreeWriter.flow(goal);

@@ -55,6 +55,8 @@ public final class SetupReader {
     /** The checkers that apply to clients of this cluster. */
     private List<Checker> fitting;
 
+    private boolean logs;
+
     private BiFunction<Tree, Problems, List<PlannedFault>> faultsReader =
             (some, found) -> List.of();
 
@@ -128,7 +130,7 @@ public final class SetupReader {
                         && Protocols.ALL.stream()
                                 .anyMatch(one ->
                                         one.getClass() == cluster.protocol().getClass()));
-        return cluster == null
+        Setup setup = cluster == null
                 ? null
                 : new Setup(
                         duration,
@@ -139,6 +141,8 @@ public final class SetupReader {
                         faults,
                         finalReads,
                         measuring);
+        logs = setup != null && setup.usesLogs();
+        return setup;
     }
 
     /** Reads the clients and the script again, since each version must serve them as the cluster does. */
@@ -177,7 +181,7 @@ public final class SetupReader {
         Tree expect = tree.value("expect");
         return expect == null
                 ? List.of()
-                : new ExpectReader(problems, catalogues.checkers(), fitting, measures(expect))
+                : new ExpectReader(problems, catalogues.checkers(), fitting, logs, measures(expect))
                         .read(expect);
     }
 

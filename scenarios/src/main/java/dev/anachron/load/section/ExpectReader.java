@@ -3,6 +3,7 @@ package dev.anachron.load.section;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
+import dev.anachron.check.kafka.OrderedLogs;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Format;
@@ -39,21 +40,25 @@ public final class ExpectReader {
     private final Problems problems;
     private final List<Checker> checkers;
     private final List<Checker> fitting;
+    private final boolean logs;
     private final List<Measure> measures;
 
     /**
      * Prepares the reader.
      *
      * @param fitting the checkers that apply to clients of this protocol
+     * @param logs whether the clients use logs
      */
     public ExpectReader(
             Problems problems,
             List<Checker> checkers,
             List<Checker> fitting,
+            boolean logs,
             List<Measure> measures) {
         this.problems = problems;
         this.checkers = checkers;
         this.fitting = fitting;
+        this.logs = logs;
         this.measures = measures;
     }
 
@@ -74,6 +79,8 @@ public final class ExpectReader {
                     new Entry(written.place(), PromiseNouns.name(written.key()), written.value());
             if (!names.contains(entry.key())) {
                 MeasureReader.unknown(entry.place(), "expectation", entry.key(), names, problems);
+            } else if (logs && !Checkers.appliesToLogs(entry.key())) {
+                problems.add(entry.place(), notOfLogs(entry.key()));
             } else if (!fits(entry.key())) {
                 boolean transactions = fitting.containsAll(Checkers.TRANSACTIONS);
                 problems.add(
@@ -92,6 +99,12 @@ public final class ExpectReader {
             }
         }
         return expectations;
+    }
+
+    /** The message about a promise that is asked of logs in vain. */
+    public static String notOfLogs(String promise) {
+        return "'" + promise + "' does not apply to logs, which these clients use; expected "
+                + OrderedLogs.NAME + ", which also demands that no message is lost";
     }
 
     private boolean fits(String name) {

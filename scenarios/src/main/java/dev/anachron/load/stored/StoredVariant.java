@@ -2,6 +2,8 @@ package dev.anachron.load.stored;
 
 import static dev.anachron.load.stored.StoredScenario.with;
 
+import dev.anachron.check.Checkers;
+import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
@@ -122,6 +124,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         next.notices.addNoticesOf(notices);
         return next.withoutUnknownTimers(problems)
                 .withSessionReads(problems)
+                .withoutForeignPromises(problems)
                 .withPercents(problems);
     }
 
@@ -174,6 +177,20 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
                 client,
                 "consistency",
                 levels instanceof Mapping both ? with(both, "reads", session) : session);
+    }
+
+    /** A promise that does not apply to logs could be expected of them, and got a verdict without meaning. */
+    private StoredVariant withoutForeignPromises(Collection<Problem> problems) {
+        Mapping expect = section(tree, "expect");
+        for (Entry one : expect.entries()) {
+            if (isRefused(one.place(), problems)
+                    && Checkers.all().stream()
+                            .anyMatch(checker -> checker.name().equals(PromiseNouns.name(one.key())))) {
+                notices.notice(one.place(), "'" + one.key() + "' does not apply to this data, and is left out");
+                expect = expect.without(one.key());
+            }
+        }
+        return changed("expect", expect);
     }
 
     /** A bound of 99 on a share meant 9,900 %. */

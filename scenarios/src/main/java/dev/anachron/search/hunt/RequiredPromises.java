@@ -5,6 +5,8 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Guard;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.kafka.OrderedLogs;
 import dev.anachron.client.Guarantee;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.client.SessionRules;
@@ -42,6 +44,10 @@ final class RequiredPromises {
     /** For a protocol that states no promises. */
     private static final List<String> USUAL =
             Stream.concat(OF_NODES.stream(), Stream.of("linearizable")).toList();
+
+    private static final List<String> OF_LOGS = Stream.concat(
+                    OF_NODES.stream().filter(Checkers::appliesToLogs), Stream.of(OrderedLogs.NAME))
+            .toList();
 
     private static final int SAMPLES = 200;
 
@@ -96,7 +102,7 @@ final class RequiredPromises {
         boolean silent = named.isEmpty() && cluster.protocol().promises().isEmpty();
         // A user who names both a promise and faults wants to know what these do to it.
         boolean despiteAll = !scope.faults().isEmpty();
-        List<String> others = (silent ? usual(cluster) : named)
+        List<String> others = (silent ? usual(setup) : named)
                 .stream()
                         .filter(promise -> despiteAll
                                 || rows.stream().noneMatch(row -> row.promises().contains(promise)))
@@ -116,8 +122,11 @@ final class RequiredPromises {
                 .toList();
     }
 
-    private static List<String> usual(Cluster cluster) {
-        return cluster.transactions() ? List.of("durability", "serializable") : USUAL;
+    private static List<String> usual(Setup setup) {
+        if (setup.cluster().transactions()) {
+            return List.of("durability", "serializable");
+        }
+        return setup.usesLogs() ? OF_LOGS : USUAL;
     }
 
     /** The longest of many samples of each latency of the network. */

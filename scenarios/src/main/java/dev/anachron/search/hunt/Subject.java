@@ -23,6 +23,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.observation.SimulationException;
+import dev.anachron.load.section.ExpectReader;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.report.Limits;
 import dev.anachron.run.bounded.Watchdog;
@@ -171,6 +172,8 @@ final class Subject {
                 throw new UnhuntableException(
                         "'" + promise + "' is no promise, and no number that 'expect' limits"
                                 + Nearest.expectation(promise, possible));
+            } else if (calm.usesLogs() && !Checkers.appliesToLogs(promise)) {
+                throw new UnhuntableException(ExpectReader.notOfLogs(promise));
             }
         }
         // A program cannot state promises, so its facts ask for the invariants.

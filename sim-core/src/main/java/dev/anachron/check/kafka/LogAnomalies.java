@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the anomalies of jepsen.tests.kafka that need no transactions, under their names there. Offsets may be sparse, and a poll
+ * Finds the anomalies of jepsen.tests.kafka that need no transactions, under their names there, and messages that were polled and then lost. Offsets may be sparse, and a poll
  * may be old. Committed offsets are not judged.
  */
 final class LogAnomalies {
@@ -74,7 +74,7 @@ final class LogAnomalies {
                 .or(this::unsent)
                 .or(this::orderOfSends)
                 .or(this::orderOfPolls)
-                .or(this::unseen)
+                .or(this::lost)
                 .orElseGet(() -> polled.isEmpty()
                         ? Verdict.untested("No poll returned a message.")
                         : Verdict.validFor(
@@ -176,20 +176,25 @@ final class LogAnomalies {
         return Optional.empty();
     }
 
-    /** Only the final polls must show a message that no earlier poll did. */
-    private Optional<Verdict> unseen() {
-        Set<Entry> seen = new LinkedHashSet<>();
-        polled.forEach(known -> seen.add(known.entry));
+    /** A message is lost if the final polls lack it at every node. A node that did not answer may have what was polled before. */
+    private Optional<Verdict> lost() {
+        boolean allAnswered =
+                history.operations().stream().noneMatch(one -> history.isFinal(one) && !one.ok());
+        Set<Entry> kept = new LinkedHashSet<>();
+        polled.stream()
+                .filter(known -> history.isFinal(known.by) || !allAnswered)
+                .forEach(known -> kept.add(known.entry));
         Map<String, Operation> ends = new TreeMap<>();
         polls.stream()
                 .filter(poll -> history.isFinal(poll) && Value.isEmpty(poll.value()))
                 .forEach(poll -> ends.put(poll.command().key(), poll));
-        for (Known known : sent) {
+        for (Known known : Stream.concat(sent.stream(), polled.stream()).toList()) {
             Operation end = ends.get(known.entry.key());
-            if (end != null && known.by.precedes(end) && !seen.contains(known.entry)) {
+            if (end != null && known.by.precedes(end) && !kept.contains(known.entry)) {
                 return anomaly(
-                        "Lost write: " + known.text()
-                                + " was acknowledged, and no poll returned it, not even the final ones.",
+                        "Lost write: " + known.text() + " was "
+                                + (known.by.command().readsOnly() ? "polled" : "acknowledged")
+                                + ", and no final poll returned it.",
                         known.by,
                         end);
             }

@@ -11,10 +11,13 @@ import dev.anachron.history.Operation;
 
 /** The promise of Maelstrom's workload {@code kafka}; {@link LogAnomalies} has its rules. */
 public final class OrderedLogs extends AbstractChecker {
+    public static final String NAME = "ordered-logs";
+
     public OrderedLogs() {
         super(
-                "ordered-logs",
-                "Each message of a log has one offset, polls return the messages in this order without a gap, and none is lost.");
+                NAME,
+                "Each message of a log has one offset, polls return the messages in this order without a gap, and none is lost:"
+                        + " the final polls of some node return each message that was acknowledged or polled.");
     }
 
     @Override

@@ -27,6 +27,10 @@ class OrderedLogsTest {
                 "send 7 0; send 8 5; poll 0 0=7; poll 1 5=8     | VALID   | Each of 2",
                 "send 7 0; send 8 1; poll 0 0=7 1=8; poll 0 0=7 | VALID   | Each of 2",
                 "send 7 0; poll 0; final 0 0=7; final 1         | VALID   | acknowledged message",
+                "send 7 0; poll 0 0=7; final 0; final 0 0=7     | VALID   | acknowledged message",
+                "send 7 0; poll 0 0=7; final 0; silence 0       | VALID   | acknowledged message",
+                "send 7 0; poll 0 0=7; final 0                  | INVALID | Lost write: 7 at offset 0 of x was acknowledged",
+                "doubt 7; poll 0 0=7; final 0                   | INVALID | Lost write: 7 at offset 0 of x was polled",
                 "send 7 0; send 8 0                             | INVALID | Inconsistent offsets",
                 "send 7 0; poll 0 0=7 1=7                       | INVALID | Duplicate",
                 "poll 0 0=9                                     | INVALID | A poll returned 9",
@@ -36,7 +40,7 @@ class OrderedLogsTest {
                 "send 7 0; send 8 1; poll 0 1=8                 | INVALID | Skip",
                 "send 7 0; send 8 1; final 0 0=7; final 1       | INVALID | Lost write: 8 at offset 1"
             })
-    void judgesAsJepsenDoes(String steps, Verdict.Status status, String reason) {
+    void findsEachAnomaly(String steps, Verdict.Status status, String reason) {
         List<Operation> operations = new ArrayList<>();
         long finalNanos = Long.MAX_VALUE;
         for (String step : steps.split("; ", -1)) {
@@ -59,6 +63,13 @@ class OrderedLogsTest {
         return switch (words.get(0)) {
             case "send" -> operation(id, send, Outcome.OK, Value.of(Long.parseLong(words.get(2))));
             case "fail" -> operation(id, send, Outcome.FAIL, Value.NIL);
+            case "doubt" -> operation(id, send, Outcome.INFO, Value.NIL);
+            case "silence" ->
+                operation(
+                        id,
+                        new LogRequest.Poll(new TreeMap<>(Map.of("x", first))),
+                        Outcome.INFO,
+                        Value.NIL);
             default ->
                 operation(
                         id,
