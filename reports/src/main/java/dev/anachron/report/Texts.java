@@ -129,7 +129,8 @@ public final class Texts {
      * The text with a full stop at its end. The first letter stays, since it may belong to a name.
      */
     public static String closed(String text) {
-        boolean open = !text.isEmpty() && ".!?".indexOf(text.charAt(text.length() - 1)) < 0;
+        int last = text.length() - (text.endsWith(".)") ? 2 : 1);
+        boolean open = last >= 0 && ".!?".indexOf(text.charAt(last)) < 0;
         return open ? text + "." : text;
     }
 

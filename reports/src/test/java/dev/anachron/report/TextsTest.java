@@ -20,6 +20,12 @@ class TextsTest {
         assertThat(Texts.percent(share)).isEqualTo(text);
     }
 
+    @ParameterizedTest
+    @CsvSource({"No. (Say why.),No. (Say why.)", "a read (G1a),a read (G1a).", "'',''"})
+    void aSentenceGetsOnlyOneFullStop(String text, String closed) {
+        assertThat(Texts.closed(text)).isEqualTo(closed);
+    }
+
     @Test
     void whatCannotBeMeasuredIsADash() {
         assertThat(Texts.millis(Double.NaN)).isEqualTo("–");

@@ -107,7 +107,21 @@ final class AnomalyText {
         Map<Integer, String> names = new LinkedHashMap<>();
         String reason = told(cycle, names);
         return Verdict.invalid(
-                cycle.name() + ": " + reason + ".", evidence(names, List.of(cycle), more));
+                cycle.name() + ": " + reason + "." + laterWriter(cycle),
+                evidence(names, List.of(cycle), more));
+    }
+
+    /** A sentence after a space if a transaction saw the write of one that had not begun; otherwise empty. */
+    private String laterWriter(Cycle cycle) {
+        for (Step step : shown(cycle)) {
+            if (step.why() == Edge.WR && on.beganAfter(step.from(), step.to())) {
+                String order = " T" + number(step.from()) + " began only after T"
+                        + number(step.to()) + " had ended.";
+                return (cycle.has(Edge.TIME) && cycle.size() == 2 ? "" : order)
+                        + on.initialHint(step.key(), longest(step.key()) != Writers.NONE);
+            }
+        }
+        return "";
     }
 
     private Cycle shortened(Cycle cycle) {

@@ -241,11 +241,7 @@ final class Reads {
             anomalies.add(
                     Phenomenon.UNWRITTEN,
                     name -> name.apply(1) + " read " + on.found(read)
-                            + ", but no transaction wrote that."
-                            + (on.ofRun()
-                                    ? ""
-                                    : " (If " + key + " held it before this history began, name"
-                                            + " it with --initial.)"),
+                            + ", but no transaction wrote that." + initialHint(read),
                     transaction);
             return;
         }
@@ -260,16 +256,24 @@ final class Reads {
             }
             return;
         }
-        if (on.failed(other)) {
+        boolean halfDone = writers.overwritten(writer) && !showsLater(read, writer);
+        if (on.beganAfter(other, transaction) && (on.failed(other) || halfDone)) {
+            anomalies.addDoubtful(
+                    on.failed(other) ? Phenomenon.ABORTED_READ : Phenomenon.INTERMEDIATE_READ,
+                    name -> name.apply(2) + " read " + on.found(read) + " and ended before "
+                            + name.apply(1) + " began, which wrote that and "
+                            + (on.failed(other) ? "aborted." : "then changed " + key + " again.")
+                            + initialHint(read),
+                    other,
+                    transaction);
+        } else if (on.failed(other)) {
             anomalies.add(
                     Phenomenon.ABORTED_READ,
                     name -> name.apply(2) + " read " + on.found(read) + ", which " + name.apply(1)
                             + " had written, but " + name.apply(1) + " aborted.",
                     other,
                     transaction);
-            return;
-        }
-        if (writers.overwritten(writer) && !showsLater(read, writer)) {
+        } else if (halfDone) {
             anomalies.add(
                     Phenomenon.INTERMEDIATE_READ,
                     name -> name.apply(2) + " read " + on.found(read) + ", but " + name.apply(1)
@@ -278,7 +282,11 @@ final class Reads {
                     other,
                     transaction);
         }
-        saw[read] = writer;
+        saw[read] = on.failed(other) ? NONE : writer;
+    }
+
+    private String initialHint(int read) {
+        return on.initialHint(on.key(read), on.kind(read) == Kind.READ_LIST);
     }
 
     /** Whether a list also shows what its last element's transaction appended after that. */

@@ -212,6 +212,22 @@ public final class Transactions {
         return returned[transaction];
     }
 
+    /** Whether a transaction is known to have begun only after another one had ended. */
+    boolean beganAfter(int transaction, int other) {
+        return timed && returned[other] < call[transaction];
+    }
+
+    /** A hint after a space, for a value that a read cannot have from any write; empty in a run, whose start is known. */
+    String initialHint(int key, boolean list) {
+        if (ofRun()) {
+            return "";
+        }
+        return list
+                ? " (Perhaps " + keyName(key) + " was not empty when this history began.)"
+                : " (If " + keyName(key)
+                        + " held it before this history began, name it with --initial.)";
+    }
+
     public Outcome outcome(int transaction) {
         return outcome[transaction];
     }

@@ -189,7 +189,8 @@ final class Versions {
             if (writer == NONE) {
                 unwritten(on, read, value, reader, anomalies);
             } else if (on.failed(writers.owner(writer))) {
-                aborted = writer;
+                // No append can have built on that of a transaction which had not begun.
+                aborted = on.beganAfter(writers.owner(writer), reader) ? aborted : writer;
                 abortedRead(on, writers, read, writer, anomalies);
             } else if (known[writer]) {
                 anomalies.add(
@@ -216,7 +217,8 @@ final class Versions {
                             reader);
                 }
                 last = writer;
-                if (aborted != NONE) {
+                if (aborted != NONE
+                        && !on.beganAfter(writers.owner(aborted), writers.owner(writer))) {
                     anomalies.add(
                             Phenomenon.DIRTY_UPDATE,
                             name -> name.apply(2) + " appended " + on.values().text(value) + " to "
@@ -236,6 +238,17 @@ final class Versions {
     /** Notes an element of a list that an aborted transaction appended. */
     static void abortedRead(
             Transactions on, Writers writers, int read, int append, Anomalies anomalies) {
+        if (on.beganAfter(writers.owner(append), writers.owner(read))) {
+            anomalies.addDoubtful(
+                    Phenomenon.ABORTED_READ,
+                    name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in "
+                            + on.keyName(on.key(read)) + " and ended before " + name.apply(1)
+                            + " began, which appended that and aborted."
+                            + on.initialHint(on.key(read), true),
+                    writers.owner(append),
+                    writers.owner(read));
+            return;
+        }
         anomalies.add(
                 Phenomenon.ABORTED_READ,
                 name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in "

@@ -77,7 +77,8 @@ final class Writers {
         boolean again = other != NONE
                 && owner[other] == transaction
                 && on.kind(operation) == Kind.WRITE; // others see the last one
-        if (other == NONE || again || on.failed(owner[other])) {
+        // Of several aborted writers, the first is the likeliest to have begun before a read.
+        if (other == NONE || again || (on.failed(owner[other]) && !on.failed(transaction))) {
             if (first[value] == other) {
                 first[value] = operation;
             } else {

@@ -89,6 +89,42 @@ class AnomalyTextTest {
                         T1, p100: write x=1 (aborted)
                         T2, p101: read x → 1
                         """),
+                Arguments.of("r(x,1)\nafter: w(x,1) aborted", "read-committed", """
+                        aborted read (G1a): T2 read x → 1 and ended before T1 began, which wrote that and \
+                        aborted. (If x held it before this history began, name it with --initial.)
+                        T1, p101: write x=1 (aborted)
+                        T2, p100: read x → 1
+                        """),
+                Arguments.of("r(x,1)\nafter: w(x,1) w(y,2) aborted\nr(y,2)", "read-committed", """
+                        aborted read (G1a): T2 read y → 2, which T1 had written, but T1 aborted.
+                        T1, p101: write x=1, write y=2 (aborted)
+                        T2, p102: read y → 2
+                        """),
+                Arguments.of(
+                        "w(x,1) aborted\nr(x,1)\nafter: w(x,1) aborted", "read-committed", """
+                        aborted read (G1a): T2 read x → 1, which T1 had written, but T1 aborted.
+                        T1, p100: write x=1 (aborted)
+                        T2, p101: read x → 1
+                        """),
+                Arguments.of("r(x,[1])\nafter: a(x,1) aborted", "read-committed", """
+                        aborted read (G1a): T2 read 1 in x and ended before T1 began, which appended that and \
+                        aborted. (Perhaps x was not empty when this history began.)
+                        T1, p101: append 1 to x (aborted)
+                        T2, p100: read x → [1]
+                        """),
+                Arguments.of("r(x,1)\nafter: w(x,1) w(x,2)", "read-committed", """
+                        intermediate read (G1b): T2 read x → 1 and ended before T1 began, which wrote that and \
+                        then changed x again. (If x held it before this history began, name it with --initial.)
+                        T1, p101: write x=1, write x=2
+                        T2, p100: read x → 1
+                        """),
+                Arguments.of("r(x,1) r(y,nil)\nafter: w(x,1) w(y,1)", "monotonic-atomic-view", """
+                        read skew (G-single): T1 saw T2's write x=1 but missed its write y=1; so each has to \
+                        come before the other. T2 began only after T1 had ended. (If x held it before this \
+                        history began, name it with --initial.)
+                        T1, p100: read x → 1, read y → nil
+                        T2, p101: write x=1, write y=1
+                        """),
                 Arguments.of("w(x,1) w(x,2)\nr(x,1)", "read-committed", """
                         intermediate read (G1b): T2 read x → 1, but T1 changed x again after that: T2 saw \
                         T1's work half done.
