@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.Violation;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.RollCall;
@@ -14,6 +15,7 @@ import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Safeguards;
 import dev.anachron.explain.outage.OutageStory;
 import dev.anachron.explain.text.Narrator;
+import dev.anachron.explain.transaction.TransactionStories;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Findings;
@@ -83,6 +85,13 @@ public final class WhyItHeld {
                     ? Story.NONE
                     : new Story("What happened", Texts.sentence(mark.text()), List.of());
         }
+        String title = kept.verdict().tested() || mark.good() ? "Why it held" : "What happened";
+        List<Claim> conflict = mainHasAnomaly()
+                ? TransactionStories.ofConflict(judged.dossier())
+                : List.of();
+        if (!conflict.isEmpty()) {
+            return new Story(title, heading(kept, mark), narrator.sentences(conflict));
+        }
         if (reference != null) {
             Safeguards.firstDifference(judged.run().trace(), report.main().run().trace())
                     .ifPresent(path ->
@@ -98,8 +107,16 @@ public final class WhyItHeld {
         steps.sort(Comparator.comparingLong(Evidence::atNanos));
         Set<String> said = new TreeSet<>();
         steps.removeIf(step -> !said.add(step.text()));
-        String title = kept.verdict().tested() || mark.good() ? "Why it held" : "What happened";
         return new Story(title, heading(kept, mark), List.copyOf(steps));
+    }
+
+    /** Whether transactions interfered in the main variant, which an abort prevents. */
+    private boolean mainHasAnomaly() {
+        if (reference == null || !judged.hasTransactions()) {
+            return false;
+        }
+        Violation violation = report.main().violation(reference.finding());
+        return violation instanceof Violation.Conflict || violation == Violation.Plain.MISSING_MONEY;
     }
 
     /** The kept promise, or the number of errors if these are what went wrong in the other variant. */

@@ -268,7 +268,11 @@ public record Lesson(List<Question> questions) {
                     why.heading(),
                     false);
         }
-        return answered(judged, judged.run().history().operation(step.operation()), step.text());
+        // Of the many steps of a transaction, the last one says how it ended.
+        Step end = why.steps().stream()
+                .filter(one -> judged.hasTransactions() && one.operation() == step.operation())
+                .reduce(step, (one, later) -> later);
+        return answered(judged, judged.run().history().operation(step.operation()), end.text());
     }
 
     private static Question answered(Judged judged, Operation operation, String reveal) {

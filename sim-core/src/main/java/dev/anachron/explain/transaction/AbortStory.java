@@ -59,6 +59,19 @@ final class AbortStory {
         return true;
     }
 
+    /** Tells the first conflict whose loser tried again and committed, or else the first one. */
+    void tellFirstConflict() {
+        List<TransactionAttempt> losers =
+                steps.index.all().filter(one -> one.abort().isPresent()).toList();
+        Stream.concat(
+                        losers.stream()
+                                .filter(one -> steps.committed(one.operation).isPresent()),
+                        losers.stream())
+                .filter(this::isConflict)
+                .findFirst()
+                .ifPresent(this::tell);
+    }
+
     private static Ground ground(JournalEntry abort) {
         return ((Aborted) abort.step()).ground();
     }

@@ -71,6 +71,13 @@ public final class TransactionStories {
         return steps.end();
     }
 
+    /** How the store kept two transactions apart by an abort, and the retry; empty if it never did. */
+    public static List<Claim> ofConflict(Dossier run) {
+        TransactionSteps steps = steps(run);
+        new AbortStory(steps).tellFirstConflict();
+        return steps.end();
+    }
+
     /** How these transactions ran, with their first abort or else their longest wait. */
     public static List<Claim> ofTransactions(List<Operation> some, Dossier run) {
         TransactionSteps steps = steps(run);
