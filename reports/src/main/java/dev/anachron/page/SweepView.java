@@ -56,6 +56,7 @@ public record SweepView(
             "elections",
             "latency.read.sent.p99",
             "latency.write.sent.p99",
+            "lost-updates",
             "lost-writes",
             "messages-per-operation",
             "stale-reads",

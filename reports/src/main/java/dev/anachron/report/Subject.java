@@ -67,6 +67,11 @@ public sealed interface Subject permits Known, Subject.Other {
         return MeasureWords.isOfStaleness(key());
     }
 
+    /** Whether it counts or forbids the lost updates of transactions. */
+    default boolean isOfLostUpdates() {
+        return is(Known.LOST_UPDATES, Known.CURSOR_STABILITY);
+    }
+
     default boolean isLatency() {
         return Waits.isLatency(key());
     }

@@ -38,6 +38,8 @@ public final class Subjects {
                     .map(Finding::subject)
                     .findFirst()
                     .orElse(subject);
+        } else if (subject.isOfLostUpdates() && Findings.number(judged, Known.LOST_UPDATES) > 0) {
+            return Known.LOST_UPDATES;
         }
         // Only the story of a lost write names the mechanism.
         boolean lost = subject.is(Known.NOTHING_LOST)

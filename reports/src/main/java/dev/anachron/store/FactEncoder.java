@@ -134,6 +134,8 @@ final class FactEncoder {
             encoder.party(progress.client());
             out.signed(progress.serial());
             encoder.tokens.write(progress.what());
+            encoder.value(progress.answer());
+            out.natural(progress.waitNanos());
         } else {
             return false;
         }

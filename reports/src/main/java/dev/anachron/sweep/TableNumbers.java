@@ -58,6 +58,7 @@ public record TableNumbers(
             "unavailable-for",
             TableNumbers.WRITE_OUTAGE,
             "lost-writes",
+            "lost-updates",
             "aborts",
             Elections.NAME,
             LeaderChanges.NAME);

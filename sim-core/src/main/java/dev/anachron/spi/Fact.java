@@ -394,8 +394,17 @@ public sealed interface Fact extends Described {
      *
      * @param what the step in words: what it read or wrote, for whom it waits, how it ended
      * @param stage whether and how it has ended
+     * @param answer of a commit, what its client is told, even if that never arrives; otherwise nil
+     * @param waitNanos for how long the store still hides a commit from everybody
      */
-    record Progress(NodeId client, long serial, Described what, Stage stage) implements Fact {
+    record Progress(
+            NodeId client, long serial, Described what, Stage stage, Value answer, long waitNanos)
+            implements Fact {
+        /** A step without an answer. */
+        public Progress(NodeId client, long serial, Described what, Stage stage) {
+            this(client, serial, what, stage, Value.NIL, 0);
+        }
+
         /** How far a transaction is. */
         public enum Stage {
             RUNS,

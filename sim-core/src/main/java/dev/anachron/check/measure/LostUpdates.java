@@ -5,25 +5,38 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
 import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.FencedWrites.LostUpdate;
 import dev.anachron.check.lock.MutualExclusion;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.check.txn.OverwrittenUpdates;
 
-/** The number of lost updates of clients that relied on a lock. */
+import java.util.List;
+
+/** The number of lost updates of transactions, or of clients that relied on a lock. */
 public final class LostUpdates extends AbstractMeasure {
     public LostUpdates() {
         super(
                 "lost-updates",
-                "How many acknowledged writes under a lock were overwritten by a client that had read"
-                        + " before them and written after them, even if that client got no answer. It does not count the lost updates of"
-                        + " transactions, which violate cursor-stability.");
+                "How many acknowledged transactions, or writes under a lock, were overwritten by a client that had read"
+                        + " before them and written after them, even if that client got no answer. A blind write loses no update.");
+    }
+
+    public static List<LostUpdate> of(Dossier run) {
+        return IsolationChecker.judges(run.history())
+                ? OverwrittenUpdates.of(run)
+                : FencedWrites.lost(run);
     }
 
     @Override
     public double measure(Dossier run) {
-        return FencedWrites.lost(run).size();
+        return of(run).size();
     }
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.of(new MutualExclusion(), run);
+        return OverwrittenUpdates.of(run).stream()
+                .findFirst()
+                .map(first -> Violations.among(List.of(first.lost(), first.by()), run))
+                .orElseGet(() -> Violations.of(new MutualExclusion(), run));
     }
 }

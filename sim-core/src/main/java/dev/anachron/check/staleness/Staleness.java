@@ -76,10 +76,7 @@ public final class Staleness {
 
     private static List<ReadStaleness> find(Dossier run) {
         if (!run.clientsOnly() && IsolationChecker.judges(run.history())) {
-            TransactionVersions versions = new TransactionVersions(run.history());
-            return ObservedStaleness.of(run).stream()
-                    .map(least -> with(of(least), versions.missedBy(least.read())))
-                    .toList();
+            return TransactionVersions.reads(run);
         }
         if (!usesVersions(run)) {
             return ObservedStaleness.of(run).stream().map(Staleness::of).toList();
@@ -113,7 +110,7 @@ public final class Staleness {
         return new ReadStaleness(least.read(), least.staleNanos(), least.missed());
     }
 
-    private static ReadStaleness with(ReadStaleness least, Missed missed) {
+    static ReadStaleness with(ReadStaleness least, Missed missed) {
         Operation read = least.read();
         return missed.count() == 0
                 ? least

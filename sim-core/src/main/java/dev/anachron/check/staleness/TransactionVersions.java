@@ -4,7 +4,11 @@ import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.observed.ObservedRead;
+import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.check.txn.CommittedHistory;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -15,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What reads within transactions lack: the writes with greater versions that were acknowledged before their transactions began. */
+/** What reads within transactions lack: the writes with greater versions that were committed before their transactions began. */
 final class TransactionVersions {
     private record Assignment(String key, Value value) {}
 
@@ -26,7 +30,26 @@ final class TransactionVersions {
     private final Map<Read, Action> reads = new LinkedHashMap<>();
     private final Map<String, Operation> byName;
 
-    TransactionVersions(History history) {
+    /** The staleness of each read whose answer arrived. */
+    static List<ReadStaleness> reads(Dossier run) {
+        History committed = CommittedHistory.of(run);
+        TransactionVersions versions = new TransactionVersions(committed);
+        List<ReadStaleness> all = new ArrayList<>();
+        for (ObservedRead least : ObservedStaleness.of(Dossier.ofClients(committed))) {
+            Operation read = least.read();
+            Operation told = run.history().operation(read.id());
+            if (told.ok()) {
+                ReadStaleness known = new ReadStaleness(
+                        told.part(read.command(), read.outcome(), read.value()),
+                        least.staleNanos(),
+                        least.missed());
+                all.add(Staleness.with(known, versions.missedBy(read)));
+            }
+        }
+        return all;
+    }
+
+    private TransactionVersions(History history) {
         byName = TransactionNames.of(history);
         List<Execution> writes = new ArrayList<>();
         for (Operation transaction : history.operations()) {
@@ -65,7 +88,7 @@ final class TransactionVersions {
     }
 
     /** The read is a part of its transaction, with that one's number and times. */
-    Missed missedBy(Operation read) {
+    private Missed missedBy(Operation read) {
         Assignment seen = new Assignment(read.command().key(), read.value());
         Action action = reads.get(new Read(read.id(), seen));
         Operation writer = action == null ? null : byName.get(TransactionNames.writer(action));

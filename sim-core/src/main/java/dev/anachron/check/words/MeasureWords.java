@@ -33,7 +33,7 @@ public record MeasureWords(String noun, String singular, String clause) {
     static {
         breaking("stale-reads", "linearizable", "# read(s) (were) stale");
         breaking("lost-writes", "durability", "# acknowledged write(s) (were) lost");
-        breaking("lost-updates", "mutual-exclusion", "# update(s) under a lock (were) lost");
+        breaking("lost-updates", "mutual-exclusion", "# update(s) (were) lost");
         error("lost-additions", "durability", "the last read was too low by #");
         error("lost-items", "durability", "# acknowledged item(s) (were) missing in the end");
         error("surplus-additions", "", "the last read was too high by #");

@@ -438,8 +438,13 @@ final class Coordinator {
 
     private void answer(Running one, Outbox out) {
         running.remove(one.ticket.client());
-        note(one.ticket, new Progress.Committed(), out);
         Response.Done done = done(one);
+        Decision hidden = inCommitWait.contains(one.ticket) ? decided.get(one.ticket) : null;
+        committed(
+                one.ticket.client(),
+                done,
+                hidden == null ? 0 : oracle.untilPast(hidden.time()),
+                out);
         answers.put(one.ticket.client(), done);
         if (rules.logsDecisions()) {
             out.save(new Answered(one.ticket.client(), done));
@@ -447,15 +452,14 @@ final class Coordinator {
         reply(one.request, done, out);
     }
 
-    static void committed(Answered transaction, Outbox out) {
-        TransactionKey ticket =
-                new TransactionKey(transaction.client(), transaction.answer().serial(), 1, 0);
-        note(ticket, new Progress.Committed(), out);
-    }
-
-    private static void note(TransactionKey ticket, Progress what, Outbox out) {
-        Stage stage = what instanceof Progress.Aborted ? Stage.ABORTED : Stage.COMMITTED;
-        out.note(new Fact.Progress(ticket.client(), ticket.serial(), what, stage));
+    static void committed(NodeId client, Response.Done answer, long waitNanos, Outbox out) {
+        out.note(new Fact.Progress(
+                client,
+                answer.serial(),
+                new Progress.Committed(),
+                Stage.COMMITTED,
+                answer.value(),
+                waitNanos));
     }
 
     void onCommitted(NodeId from, TransactionKey ticket, Outbox out) {
@@ -490,7 +494,11 @@ final class Coordinator {
         out.cancelTimer(new TooLate(one.ticket));
         out.cancelTimer(new NextStatement(one.ticket));
         if (why != null) {
-            note(one.ticket, new Progress.Aborted(why), out);
+            out.note(new Fact.Progress(
+                    one.ticket.client(),
+                    one.ticket.serial(),
+                    new Progress.Aborted(why),
+                    Stage.ABORTED));
             refuse(one.request, why, out);
         }
         one.participants.forEach(participant -> wire.send(participant, new Abort(one.ticket), out));

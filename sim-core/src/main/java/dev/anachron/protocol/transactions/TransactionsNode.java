@@ -103,7 +103,7 @@ final class TransactionsNode implements Node {
     void inherit(List<Durable> records, Outbox out) {
         for (Durable saved : records) {
             if (saved instanceof TransactionRecord.Answered answered) {
-                Coordinator.committed(answered, out);
+                Coordinator.committed(answered.client(), answered.answer(), 0, out);
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.base.Digits;
+import dev.anachron.check.words.MeasureWords;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.FigureGrid;
@@ -118,8 +119,10 @@ public final class SweepOverview {
         if (oldest.stream().anyMatch(SweepOverview::isAboveZero)) {
             consistency.add(figure("max staleness", oldest));
         }
-        if (isAboveZero(whole("lost-writes"))) {
-            consistency.add(figure("lost writes", List.of(whole("lost-writes"))));
+        for (String loss : List.of("lost-writes", "lost-updates")) {
+            if (isAboveZero(whole(loss))) {
+                consistency.add(figure(MeasureWords.label(loss), List.of(whole(loss))));
+            }
         }
         if (!consistency.isEmpty()) {
             rows.add(consistency);

@@ -3,8 +3,9 @@ package dev.anachron.picture.view.chart.latency;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Dossier;
+import dev.anachron.check.lock.FencedWrites.LostUpdate;
 import dev.anachron.check.lost.Losses;
+import dev.anachron.check.measure.LostUpdates;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
@@ -52,7 +53,7 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
     public List<Series> series(List<String> names) {
         List<Series> series = new ArrayList<>();
         List<Series> onTop = new ArrayList<>();
-        Set<Integer> lost = lost(names).stream().map(Operation::id).collect(Collectors.toSet());
+        Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream()).map(Operation::id).collect(Collectors.toSet());
         // One rule for all series, or the slow requests of a sparse one would seem to be more.
         boolean fewSlow = accounts(names)
                         .mapToLong(one -> countFrom(one.answered(), largeNanos(one)))
@@ -117,28 +118,42 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                 + (failed == 0 ? "" : "; " + Digits.grouped(failed) + "\u00a0failed");
     }
 
-    /** {@code 25 lost writes}, counted over the whole run as in the table; empty for none. */
+    /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */
     public String losses(List<String> names) {
-        List<Operation> lost = lost(names);
+        return Stream.of(
+                        counted(lostWrites(names), "lost write"),
+                        counted(lostUpdates(names), "lost update"))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private String counted(List<Operation> lost, String noun) {
         long unmarked =
                 lost.stream().filter(one -> !judged.dossier().counts(one)).count();
         return lost.isEmpty()
                 ? ""
-                : Counts.grouped(lost.size(), "lost write")
+                : Counts.grouped(lost.size(), noun)
                         + (unmarked == 0
                                 ? ""
                                 : " (" + Digits.grouped(unmarked) + " outside this time)");
     }
 
-    private List<Operation> lost(List<String> names) {
-        Dossier run = judged.dossier();
+    private List<Operation> lostWrites(List<String> names) {
         return Findings.number(judged, "lost-writes") > 0
-                ? names.stream()
-                        .map(run.load().measuring()::clients)
-                        .flatMap(clients -> Losses.writes(run).stream()
-                                .filter(one -> clients.test(one.client())))
-                        .toList()
+                ? ofClients(Losses.writes(judged.dossier()), names)
                 : List.of();
+    }
+
+    private List<Operation> lostUpdates(List<String> names) {
+        return ofClients(
+                LostUpdates.of(judged.dossier()).stream().map(LostUpdate::lost).toList(), names);
+    }
+
+    private List<Operation> ofClients(List<Operation> all, List<String> names) {
+        return names.stream()
+                .map(judged.dossier().load().measuring()::clients)
+                .flatMap(clients -> all.stream().filter(one -> clients.test(one.client())))
+                .toList();
     }
 
     private Stream<RequestAccount> accounts(List<String> names) {
