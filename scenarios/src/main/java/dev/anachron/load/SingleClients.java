@@ -1,15 +1,17 @@
 package dev.anachron.load;
 
 import dev.anachron.load.section.ClientsReader;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
 import dev.anachron.text.SourcePosition;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Writes the clients of groups out one by one, so that a search can remove one and leave the others at their nodes. */
 public final class SingleClients {
@@ -17,7 +19,7 @@ public final class SingleClients {
 
     private SingleClients() {}
 
-    /** Splits the groups with {@code sees: round-robin}. The scenario is unchanged if it names such a group elsewhere. */
+    /** Splits the groups with {@code sees: round-robin}. The scenario is unchanged if it would become invalid. */
     public static EditableScenario of(EditableScenario draft, Setup setup) {
         return split(draft, setup, false);
     }
@@ -26,8 +28,62 @@ public final class SingleClients {
         return split(draft, setup, true);
     }
 
+    /** Adds clients that are like this one, and have its links, clock and faults. */
+    public static EditableScenario withCopies(
+            EditableScenario draft, String client, List<String> copies) {
+        if (copies.isEmpty()) {
+            return draft;
+        }
+        List<Tree> clients = new ArrayList<>();
+        for (Tree item : Fields.items(draft.at("clients"))) {
+            clients.add(item);
+            if (item instanceof Tree.Mapping entry
+                    && Tree.textOf(entry.value("name")).equals(client)) {
+                copies.forEach(copy -> clients.add(entry.with(TREES.entry("name", copy))));
+            }
+        }
+        return replaced(
+                draft.with("clients", TREES.of(clients)),
+                client,
+                Stream.concat(Stream.of(client), copies.stream()).toList());
+    }
+
+    /** The draft with several names wherever faults, links, regions and clocks have this one. */
+    private static EditableScenario replaced(
+            EditableScenario draft, String name, List<String> names) {
+        EditableScenario changed = draft;
+        for (String path : List.of("faults", "network", "cluster.clocks")) {
+            Tree section = draft.at(path);
+            changed = section == null ? changed : changed.with(path, replaced(section, name, names));
+        }
+        return changed;
+    }
+
+    private static Tree replaced(Tree tree, String name, List<String> names) {
+        if (tree instanceof Tree.Items list) {
+            return TREES.of(list.items().stream()
+                    .flatMap(item -> Tree.textOf(item).equals(name)
+                            ? names.stream().map(TREES::of)
+                            : Stream.of(replaced(item, name, names)))
+                    .toList());
+        } else if (tree instanceof Tree.Mapping map) {
+            Pattern inKey = Pattern.compile("(?<!\\w)" + Pattern.quote(name) + "(?!\\w)");
+            return new Tree.Mapping(
+                    map.place(),
+                    map.entries().stream()
+                            .flatMap(entry -> names.stream()
+                                    .map(one -> inKey.matcher(entry.key()).replaceAll(one))
+                                    .distinct()
+                                    .map(key ->
+                                            TREES.entry(key, replaced(entry.value(), name, names))))
+                            .toList());
+        }
+        return Tree.textOf(tree).equals(name) ? TREES.of(names) : tree;
+    }
+
     private static EditableScenario split(EditableScenario draft, Setup setup, boolean all) {
         List<Tree> clients = new ArrayList<>();
+        EditableScenario rest = draft;
         boolean changed = false;
         int next = 0;
         for (int i = 1; i <= draft.size("clients"); i++) {
@@ -35,9 +91,14 @@ public final class SingleClients {
             Tree.Mapping entry = (Tree.Mapping) Objects.requireNonNull(draft.at(path));
             int count = count(draft.text(path + ".count"), setup);
             boolean spread = draft.text(path + ".sees").equals(ClientsReader.ROUND_ROBIN);
-            if (spread || (all && count > 1)) {
+            if (spread || (all && entry.find("count") != null)) {
                 changed = true;
-                for (Setup.ClientPlan member : setup.clients().subList(next, next + count)) {
+                List<Setup.ClientPlan> members = setup.clients().subList(next, next + count);
+                rest = replaced(
+                        rest,
+                        draft.text(path + ".name"),
+                        members.stream().map(one -> one.settings().id().name()).toList());
+                for (Setup.ClientPlan member : members) {
                     Tree.Mapping own = entry.without("count")
                             .with(TREES.entry("name", member.settings().id().name()));
                     clients.add(
@@ -52,7 +113,7 @@ public final class SingleClients {
             }
             next += count;
         }
-        EditableScenario single = changed ? draft.with("clients", TREES.of(clients)) : draft;
+        EditableScenario single = changed ? rest.with("clients", TREES.of(clients)) : draft;
         return changed && single.setup().isEmpty() ? draft : single;
     }
 

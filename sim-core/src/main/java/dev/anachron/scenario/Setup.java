@@ -444,6 +444,11 @@ public record Setup(
             return new ScriptStep(nanos, client, command, level, asks);
         }
 
+        /** The same step, first sent to this node; to the client's choice if it is null. */
+        public ScriptStep asking(@Nullable NodeId node) {
+            return new ScriptStep(atNanos, client, command, level, node);
+        }
+
         /** The same step by another client. */
         public ScriptStep by(NodeId other) {
             return new ScriptStep(atNanos, other, command, level, asks);

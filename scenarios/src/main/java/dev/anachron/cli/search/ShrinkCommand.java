@@ -28,6 +28,7 @@ import dev.anachron.trace.FaultType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -132,12 +133,34 @@ public final class ShrinkCommand extends Subcommand {
         smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
         line("");
         replacements(broken.judged(), judged).forEach(this::say);
+        List<String> left = unscripted(judged.variant().setup());
+        left.forEach(this::say);
         say("Tried " + shrunk.runs() + " scenarios"
-                + (shrunk.complete()
-                        ? ": nothing more can go."
-                        : "; more of them (--runs, --patience) may find a smaller one."));
+                + (!shrunk.complete()
+                        ? "; more of them (--runs, --patience) may find a smaller one."
+                        : left.isEmpty() ? ": nothing more can go." : "."));
         terminal().result(folder, true);
         return Exit.OK;
+    }
+
+    /** The parts that still draw their operations or pauses at random. */
+    private static List<String> unscripted(Setup setup) {
+        List<String> workloads = setup.clients().stream()
+                .flatMap(client -> Stream.ofNullable(client.workload()))
+                .map(kind -> "'" + kind.name() + "'")
+                .distinct()
+                .toList();
+        List<String> sentences = new ArrayList<>();
+        if (!workloads.isEmpty()) {
+            sentences.add("No script with this violation was found, so the operations still come from "
+                    + (workloads.size() == 1 ? "the workload " : "the workloads ")
+                    + Enumerations.all(workloads) + ". Fewer of them may be enough.");
+        }
+        if (setup.faults().stream()
+                .anyMatch(one -> one.fault().type() == FaultType.GARBAGE_COLLECTION)) {
+            sentences.add("No single pauses with this violation were found, so 'gc' stays.");
+        }
+        return sentences;
     }
 
     /** The search mostly removes things, so it says what it has put in their place. */

@@ -6,6 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.history.Operation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.load.yaml.Quantities;
@@ -15,7 +16,6 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -82,7 +82,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
 
     /** The set-up; empty if the scenario is invalid. */
     Optional<Setup> setup() {
-        return frame.setup().map(setup -> {
+        return frame.setup().filter(this::seesAskedNodes).map(setup -> {
             List<PlannedFault> faults = new ArrayList<>(setup.faults());
             if (spares()) {
                 faults.add(new PlannedFault(0, SimTime.NEVER, ForcedDeliveries.all(through)));
@@ -102,6 +102,33 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
                     setup.finalReads(),
                     setup.measuring());
         });
+    }
+
+    private boolean seesAskedNodes(Setup setup) {
+        return setup.clients().stream()
+                .map(Setup.ClientPlan::settings)
+                .allMatch(client -> steps.stream()
+                        .filter(step -> step.asks() != null && step.client().equals(client.id()))
+                        .allMatch(step -> client.sees().contains(step.asks())));
+    }
+
+    /** The number of its operations, without final reads. */
+    long operations() {
+        Setup setup = setup().orElseThrow();
+        return hasWorkloads(setup)
+                ? operations(setup, Simulation.of(setup, seed()).withoutTrace().run())
+                        .size()
+                : setup.script().size();
+    }
+
+    static List<Operation> operations(Setup setup, Run run) {
+        return run.history().operations().stream()
+                .filter(one -> one.invokedNanos() < setup.finalReads().healNanos())
+                .toList();
+    }
+
+    static boolean hasWorkloads(Setup setup) {
+        return setup.clients().stream().anyMatch(client -> client.workload() != null);
     }
 
     Run run() {
@@ -171,13 +198,18 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
     /** The candidate with the default names of nodes: n1, n2, and so on. */
     Candidate renumbered(List<NodeId> nodes) {
         String yaml = frame.yaml();
+        List<ScriptStep> asking = steps;
         for (int i = 0; i < nodes.size() && through.isEmpty(); i++) {
-            String name = nodes.get(i).name();
-            yaml = name.matches("n\\d+")
-                    ? yaml.replaceAll("\\b" + name + "\\b", "n" + (i + 1))
-                    : yaml;
+            NodeId node = nodes.get(i);
+            NodeId renamed = new NodeId("n" + (i + 1));
+            if (node.name().matches("n\\d+")) {
+                yaml = yaml.replaceAll("\\b" + node + "\\b", renamed.name());
+                asking = asking.stream()
+                        .map(step -> node.equals(step.asks()) ? step.asking(renamed) : step)
+                        .toList();
+            }
         }
-        return new Candidate(frame.rewritten(yaml), steps, through);
+        return new Candidate(frame.rewritten(yaml), asking, through);
     }
 
     /** This candidate, and if that differs, one with the defaults of settings that count nodes, such as quorums. */

@@ -1,22 +1,40 @@
 package dev.anachron.search.shrink;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Simulation;
+import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.load.EditableScenario;
+import dev.anachron.load.SingleClients;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.ScriptStep;
-
+import dev.anachron.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Replaces workloads by a script of the same operations. */
+/**
+ * Replaces workloads by a script of the same operations. A script's client sends one operation at a time, so each further
+ * connection of an open client becomes a client of its own.
+ */
 final class Scripting {
+    private static final List<String> OF_WORKLOAD =
+            List.of("workload", "rate", "arrivals", "waits", "from", "until", "think");
+
+    /** A script keeps one in this many further connections, the fewest first. */
+    private static final List<Integer> STRIDES = List.of(1024, 256, 64, 16, 8, 4, 2, 1);
+
+    /** The number of other seeds that are tried if a script changes the course of chance. */
+    private static final int SEEDS = 20;
+
     private final Trying trying;
     private final Candidate whole;
     private final Setup setup;
@@ -28,45 +46,110 @@ final class Scripting {
     }
 
     void write() {
-        List<ScriptStep> steps = new ArrayList<>(whole.steps());
-        List<Operation> operations =
-                Simulation.of(setup, whole.seed())
-                        .withoutTrace()
-                        .run()
-                        .history()
-                        .operations()
-                        .stream()
-                        .filter(one -> one.invokedNanos() < setup.finalReads().healNanos())
-                        .toList();
-        for (ClientPlan client : setup.clients()) {
-            if (client.workload() != null) {
-                steps.removeIf(step -> step.client().equals(client.settings().id()));
-                steps.addAll(steps(client, operations));
-            }
+        List<ScriptStep> steps = steps();
+        if (!steps.stream().allMatch(step -> Candidate.scripted(step.command()))) {
+            return;
         }
-        steps.sort(Comparator.comparingLong(ScriptStep::atNanos));
-        if (steps.stream().allMatch(step -> Candidate.scripted(step.command()))) {
-            EditableScenario frame = whole.frame();
-            int entries = frame.size("clients"); // one entry may be a group of clients
-            for (int i = 1; i <= entries; i++) {
-                frame = frame.without("clients." + i + ".workload")
-                        .without("clients." + i + ".rate")
-                        .without("clients." + i + ".from")
-                        .without("clients." + i + ".until")
-                        .without("clients." + i + ".think");
-            }
-            Candidate scripted = new Candidate(frame, steps);
-            if (!trying.take(scripted)) {
-                trying.first(interrupted(scripted));
+        List<NodeId> connections = steps.stream()
+                .map(ScriptStep::client)
+                .filter(client -> !client.equals(client.owner()))
+                .distinct()
+                .toList();
+        List<Candidate> scripts = STRIDES.stream()
+                .map(stride -> IntStream.range(0, connections.size())
+                        .filter(i -> (i + 1) % stride == 0)
+                        .mapToObj(connections::get)
+                        .toList())
+                .distinct()
+                .map(kept -> script(steps, kept))
+                .filter(script -> script.setup().isPresent())
+                .flatMap(script -> Stream.of(withoutAsks(script), script))
+                .toList();
+        if (!scripts.isEmpty() && trying.first(scripts) < 0) {
+            Candidate fullest = scripts.get(scripts.size() - 1);
+            if (trying.first(interrupted(withoutAsks(fullest))) < 0) {
+                trying.first(IntStream.rangeClosed(1, SEEDS)
+                        .mapToObj(seed ->
+                                fullest.with(frame -> frame.with("seed", Integer.toString(seed))))
+                        .toList());
             }
         }
     }
 
-    private static List<ScriptStep> steps(ClientPlan client, List<Operation> operations) {
+    private Candidate withoutAsks(Candidate script) {
+        return script.with(script.steps().stream()
+                .map(step -> whole.steps().contains(step) ? step : step.asking(null))
+                .toList());
+    }
+
+    /** The script of the clients themselves, and of these further connections. */
+    private Candidate script(List<ScriptStep> steps, List<NodeId> connections) {
+        EditableScenario frame =
+                connections.isEmpty() ? whole.frame() : SingleClients.ofAllGroups(whole.frame(), setup);
+        for (int i = 1; i <= frame.size("clients"); i++) { // one entry may be a group of clients
+            for (String key : OF_WORKLOAD) {
+                frame = frame.without("clients." + i + "." + key);
+            }
+        }
+        for (ClientPlan client : setup.clients()) {
+            NodeId owner = client.settings().id();
+            frame = SingleClients.withCopies(
+                    frame,
+                    owner.name(),
+                    connections.stream()
+                            .filter(connection -> connection.owner().equals(owner))
+                            .map(connection -> asClient(connection).name())
+                            .toList());
+        }
+        return new Candidate(
+                frame,
+                steps.stream()
+                        .filter(step -> step.client().equals(step.client().owner())
+                                || connections.contains(step.client()))
+                        .map(step -> step.by(asClient(step.client())))
+                        .toList());
+    }
+
+    /** {@code c_2} for {@code c~2}, which is no name in a scenario. */
+    private static NodeId asClient(NodeId connection) {
+        return new NodeId(connection.name().replace('~', '_'));
+    }
+
+    /** All operations as steps, each with the node that was asked first. */
+    private List<ScriptStep> steps() {
+        Run run = whole.run();
+        Map<Integer, NodeId> asked = firstAsked(run);
+        List<Operation> operations = Candidate.operations(setup, run);
+        List<ScriptStep> steps = new ArrayList<>(whole.steps());
+        for (ClientPlan client : setup.clients()) {
+            if (client.workload() != null) {
+                steps.removeIf(step -> step.client().equals(client.settings().id()));
+                steps.addAll(steps(client, operations, asked));
+            }
+        }
+        steps.sort(Comparator.comparingLong(ScriptStep::atNanos));
+        return steps;
+    }
+
+    private static Map<Integer, NodeId> firstAsked(Run run) {
+        Map<NodeId, Integer> unsent = new HashMap<>();
+        Map<Integer, NodeId> asked = new HashMap<>();
+        for (TraceEvent event : run.trace().events()) {
+            if (event instanceof TraceEvent.Invoked invoked) {
+                unsent.put(invoked.client(), invoked.operation());
+            } else if (event instanceof TraceEvent.Sent sent && unsent.containsKey(sent.from())) {
+                asked.put(unsent.remove(sent.from()), sent.to());
+            }
+        }
+        return asked;
+    }
+
+    private static List<ScriptStep> steps(
+            ClientPlan client, List<Operation> operations, Map<Integer, NodeId> asked) {
         List<ScriptStep> steps = new ArrayList<>();
         long answeredNanos = 0;
         for (Operation operation : operations) {
-            if (operation.client().equals(client.settings().id())) {
+            if (operation.client().owner().equals(client.settings().id())) {
                 Command command = operation.command();
                 long at = operation.invokedNanos();
                 if (Candidate.isLocked(command)) {
@@ -77,7 +160,8 @@ final class Scripting {
                     // checks the clock, and writes later.
                     at = answeredNanos + client.workloadSettings().duration("work");
                 }
-                steps.add(new ScriptStep(at, operation.client(), command, null));
+                steps.add(new ScriptStep(
+                        at, operation.client(), command, null, asked.get(operation.id())));
                 answeredNanos = operation.returnedNanos();
             }
         }

@@ -90,7 +90,7 @@ public final class Shrink {
         Setup setup = smallest.setup().orElseThrow();
         if (setup.script().isEmpty()
                 || setup.endsWithReads()
-                || setup.clients().stream().anyMatch(one -> one.workload() != null)) {
+                || Candidate.hasWorkloads(setup)) {
             return smallest;
         }
         EditableScenario longer = smallest.with(

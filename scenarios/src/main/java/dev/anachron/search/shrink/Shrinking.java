@@ -38,6 +38,11 @@ final class Shrinking {
     /** The number of other seeds that are tried after the removal of a step. */
     private static final int SEEDS = 12;
 
+    /** The same after the removal of all but the last steps, which gains more. */
+    private static final int SEEDS_OF_ENDS = 60;
+    /** Up to this number, steps are only removed one by one. */
+    private static final int FEW_STEPS = 5;
+
     private static final List<String> LATENCIES = List.of("1ms", "2ms", "5ms", "10ms");
 
     private final Trying trying;
@@ -47,18 +52,12 @@ final class Shrinking {
     }
 
     void run() {
-        String whole = smallest().frame().text("duration");
-        shorten();
-        parts();
-        MessageFaultSearch troubles = new MessageFaultSearch(trying);
-        troubles.ofOneKind(whole);
-        shorten();
-        troubles.sooner();
-        parts();
-        new Scripting(trying).write();
+        trying.detour(this::toScript);
         String before;
         do {
             before = smallest().yaml();
+            singlePauses();
+            script();
             steps();
             new Statements(trying).leaveOut();
             splitGroups();
@@ -66,13 +65,34 @@ final class Shrinking {
             parts();
             calm();
             plain();
+            asks();
             moments();
             values();
             new Schedule(trying).fix();
         } while (!smallest().yaml().equals(before) && !trying.over());
     }
 
+    private void toScript() {
+        String whole = smallest().frame().text("duration");
+        shorten();
+        parts();
+        singlePauses();
+        MessageFaultSearch troubles = new MessageFaultSearch(trying);
+        troubles.ofOneKind(whole);
+        shorten();
+        troubles.sooner();
+        parts();
+        script();
+        steps();
+    }
+
     // Whole parts
+
+    private void singlePauses() {
+        if (SinglePauses.of(smallest()).filter(trying::take).isPresent()) {
+            trying.fewestFaults();
+        }
+    }
 
     /** Shortens the run. If the promise breaks often, it breaks early, too. */
     private void shorten() {
@@ -149,14 +169,67 @@ final class Shrinking {
 
     // Operations
 
+    private void script() {
+        if (!Candidate.hasWorkloads(setup())) {
+            return;
+        }
+        if (setup().clients().stream()
+                .anyMatch(client -> client.settings().insistence().open())) {
+            // Separate clients draw other latencies than the connections of one client.
+            calm();
+        }
+        new Scripting(trying).write();
+    }
+
+    /** Leaves the choice of the node to the client wherever that does not matter. */
+    private void asks() {
+        Candidate whole = smallest();
+        List<ScriptStep> steps = whole.steps();
+        trying.fewest(
+                steps.stream().filter(step -> step.asks() != null).toList(),
+                kept -> whole.with(steps.stream()
+                        .map(step -> kept.contains(step) ? step : step.asking(null))
+                        .toList()));
+    }
+
     private void steps() {
         Candidate whole = smallest();
         trying.fewest(whole.steps(), whole::with);
-        while (trying.first(apart()) >= 0
+        idleClients();
+        while (trying.first(endsWithOtherSeeds()) >= 0
+                || trying.first(apart()) >= 0
                 || (smallest().steps().size() > 2 && trying.first(withOtherSeeds()) >= 0)) {
             Candidate fewer = smallest();
             trying.fewest(fewer.steps(), fewer::with);
         }
+    }
+
+    /** An open client may have left dozens of clients, which one try removes. */
+    private void idleClients() {
+        Candidate whole = smallest();
+        List<String> all = setup().clients().stream()
+                .map(client -> client.settings().id().name())
+                .toList();
+        List<String> busy =
+                whole.steps().stream().map(step -> step.client().name()).toList();
+        if (!Candidate.hasWorkloads(setup()) && !busy.containsAll(all)) {
+            trying.take(whole.with(frame -> only(frame, all, busy)));
+        }
+    }
+
+    /** The ends of a long script, with other seeds, since all earlier steps may only have changed random choices. */
+    private List<Candidate> endsWithOtherSeeds() {
+        Candidate whole = smallest();
+        int size = whole.steps().size();
+        List<Candidate> ends = new ArrayList<>();
+        for (int seed = 1; seed <= SEEDS_OF_ENDS && size > FEW_STEPS; seed++) {
+            String other = Integer.toString(seed);
+            IntStream.of(3, FEW_STEPS, Math.max(FEW_STEPS, size / 2))
+                    .distinct()
+                    .forEach(kept -> ends.add(whole.with(frame -> frame.with("seed", other))
+                            .with(whole.steps().subList(size - kept, size))));
+        }
+        return ends;
     }
 
     /**
@@ -261,7 +334,8 @@ final class Shrinking {
                                 step.client(),
                                 new Command.Write(
                                         write.key(), numbers.getOrDefault(value.number(), 1L)),
-                                step.level())
+                                step.level(),
+                                step.asks())
                         : step)
                 .collect(Collectors.toList());
         if (!renamed.equals(smallest().steps())) {

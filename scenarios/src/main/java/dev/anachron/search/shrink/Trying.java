@@ -21,13 +21,23 @@ final class Trying {
     private final Shrink.Test test;
     private final Budget budget;
     private final Watcher watcher;
+    private final long operationsAtFirst;
     private Candidate smallest;
+    private long operations;
+
+    /** The result so far, which differs from the smallest only during a {@link #detour}. */
+    private Candidate result;
+
+    private boolean onDetour;
     private int runs;
 
     private final long begunNanos;
 
     Trying(Candidate first, Shrink.Test test, Budget budget, Watcher watcher) {
         this.smallest = first;
+        this.result = first;
+        this.operationsAtFirst = first.operations();
+        this.operations = operationsAtFirst;
         this.test = test;
         this.budget = budget;
         this.watcher = watcher;
@@ -36,6 +46,29 @@ final class Trying {
 
     Candidate smallest() {
         return smallest;
+    }
+
+    /**
+     * Takes steps during which operations may increase, as they do if a removed fault no longer keeps clients waiting. The
+     * search goes on from the last candidate without more operations than the first.
+     */
+    void detour(Runnable steps) {
+        onDetour = true;
+        steps.run();
+        onDetour = false;
+        smallest = result;
+        operations = result.operations();
+    }
+
+    private boolean accepts(Candidate failing) {
+        long count = failing.operations();
+        if (count > operations && !onDetour) {
+            return false;
+        }
+        smallest = failing;
+        operations = count;
+        result = count <= operationsAtFirst ? failing : result;
+        return true;
     }
 
     int runs() {
@@ -52,8 +85,8 @@ final class Trying {
     }
 
     /**
-     * The index of the first candidate that still breaks the promise, which becomes the smallest
-     * one; -1 for none.
+     * The index of the first candidate that still breaks the promise without more operations, which
+     * becomes the smallest one; -1 for none.
      */
     int first(List<Candidate> candidates) {
         if (candidates.isEmpty() || over()) {
@@ -67,11 +100,10 @@ final class Trying {
         try {
             inOrder.run(0, candidates.size(), (task, fails) -> {
                 runs++;
-                if (fails) {
+                if (fails && accepts(candidates.get((int) task))) {
                     found.add((int) task);
-                    smallest = candidates.get((int) task);
                 }
-                watcher.tried(runs, smallest::yaml);
+                watcher.tried(runs, result::yaml);
                 return found.isEmpty() && !over();
             });
         } catch (InterruptedException e) {
