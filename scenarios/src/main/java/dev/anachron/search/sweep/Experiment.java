@@ -29,7 +29,6 @@ import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Story;
 import dev.anachron.sweep.Summary;
 import dev.anachron.text.SourcePosition;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A scenario's own sweep with the changes of the command line. Every combination has been loaded, so none fails later. */
 public final class Experiment {
@@ -65,8 +65,22 @@ public final class Experiment {
                 .forEach(path -> varied.putIfAbsent(path, SetOption.place(path)));
         this.loader = new SweepLoader(source, varied, written);
         loader.reachVariants(grid.choices().stream().map(grid::sets).toList(), options.variants());
-        this.trials = Trials.of(loader, grid, options.variants(), limits);
+        this.trials = Trials.of(
+                loader, grid, options.variants(), limits, whole(source, options, limits));
         checkClients();
+    }
+
+    /** The runs of all variants; null if the options choose none, or do not fit one of the others. */
+    private static @Nullable Trials whole(Source source, Overrides options, RunLimits limits) {
+        if (options.variants().isEmpty()) {
+            return null;
+        }
+        try {
+            Overrides all = new Overrides(options.sets(), options.seed(), List.of());
+            return new Experiment(source, all, limits).trials;
+        } catch (InvalidScenarioException e) {
+            return null;
+        }
     }
 
     /** The sweep as the scenario has it. */

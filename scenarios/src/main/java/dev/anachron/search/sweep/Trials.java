@@ -77,6 +77,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** Whether the command chose the variants, so that others may be missing. */
     private final boolean partial;
 
+    /** The sweep of all variants, which shows whether faults harm one that is missing here; null if there is none. */
+    private final @Nullable Trials whole;
+
     /** The measures of the curves, which a run need not have. */
     private final List<Measure> asked;
 
@@ -89,7 +92,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
-    private Trials(List<Loaded> choices, RunLimits limits, boolean partial) {
+    private Trials(
+            List<Loaded> choices, RunLimits limits, boolean partial, @Nullable Trials whole) {
+        this.whole = whole;
         this.choices = List.copyOf(choices);
         this.drafts = choices.stream().map(Trials::drafts).toList();
         this.limits = limits;
@@ -111,30 +116,42 @@ public final class Trials implements Tasks<Task, List<Ending>> {
      * Reads the scenario for each combination, so that errors are found before the first run.
      *
      * @param only the variants to run; empty for all
+     * @param whole the runs of all variants; null if these are all, or if they cannot be loaded
      * @throws InvalidScenarioException with all problems of the first invalid combination
      */
-    public static Trials of(SweepLoader loader, Grid grid, List<String> only, RunLimits limits)
+    public static Trials of(
+            SweepLoader loader,
+            Grid grid,
+            List<String> only,
+            RunLimits limits,
+            @Nullable Trials whole)
             throws InvalidScenarioException {
         List<Loaded> choices = new ArrayList<>();
         for (List<String> choice : grid.choices()) {
             choices.add(loader.load(grid.sets(choice), only));
         }
         return choices.stream().anyMatch(one -> OwnProtocols.changeFor(one.scenario()))
-                ? of(loader, grid, only, limits)
-                : new Trials(choices, limits, !only.isEmpty());
+                ? of(loader, grid, only, limits, whole)
+                : new Trials(choices, limits, !only.isEmpty(), whole);
     }
 
     /** The runs of an errand. */
     static Trials of(SweepJob errand) {
+        SweepJob whole = errand.whole();
         return new Trials(
                 errand.choices().stream().map(Trials::again).toList(),
                 errand.limits(),
-                errand.partial());
+                errand.partial(),
+                whole == null ? null : of(whole));
     }
 
     @Override
     public SweepJob errand() {
-        return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits, partial);
+        return new SweepJob(
+                choices.stream().map(Loaded::resolvedYaml).toList(),
+                limits,
+                partial,
+                whole == null ? null : whole.errand());
     }
 
     private static SweepSection section(Loaded loaded) {
@@ -196,14 +213,28 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** Runs every variant in order. */
     @Override
     public List<Ending> result(Task task) {
-        List<Variant> variants = choices.get(task.choice()).scenario().variants();
-        List<Trial> trials = variants.stream()
+        List<Trial> trials = trials(task, List.of());
+        List<Seen> all = new ArrayList<>(seen(trials));
+        if (whole != null && trials.stream().anyMatch(one -> one.isOpenAmong(all))) {
+            all.addAll(seen(whole.trials(
+                    task, variants(task.choice()).stream().map(Variant::name).toList())));
+        }
+        return trials.stream()
+                .map(one -> one.among(all, partial && whole == null))
+                .toList();
+    }
+
+    private List<Trial> trials(Task task, List<String> except) {
+        List<Variant> variants = variants(task.choice());
+        return variants.stream()
+                .filter(variant -> !except.contains(variant.name()))
                 .map(variant ->
                         trial(drawn(variant, task), task.seed(), partial || variants.size() > 1))
                 .toList();
-        List<Seen> all =
-                trials.stream().flatMap(one -> Stream.ofNullable(one.seen())).toList();
-        return trials.stream().map(one -> one.among(all, partial)).toList();
+    }
+
+    private static List<Seen> seen(List<Trial> trials) {
+        return trials.stream().flatMap(one -> Stream.ofNullable(one.seen())).toList();
     }
 
     /**
@@ -217,6 +248,12 @@ public final class Trials implements Tasks<Task, List<Ending>> {
             this(ending, null, false);
         }
 
+        boolean isOpenAmong(List<Seen> some) {
+            return excusable
+                    && seen != null
+                    && seen.among(some, true) == WithstoodFaults.Result.OPEN;
+        }
+
         Ending among(List<Seen> all, boolean partial) {
             return excusable && seen != null && ending instanceof Ran ran
                     ? ran.compared(seen.among(all, partial))
@@ -226,17 +263,20 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     @Override
     public List<Ending> givenUp(Task task) {
-        return Collections.nCopies(variants(task.choice()), exceeded(RunLimits.Kind.REAL_TIME));
+        return Collections.nCopies(
+                variants(task.choice()).size(), exceeded(RunLimits.Kind.REAL_TIME));
     }
 
-    private int variants(int choice) {
-        return choices.get(choice).scenario().variants().size();
+    private List<Variant> variants(int choice) {
+        return choices.get(choice).scenario().variants();
     }
 
     /** The real time for a task. Simulations end themselves earlier, with a limit per variant. */
     @Override
     public long patienceNanos() {
-        return Math.multiplyExact(limits.realNanos(), variants(0) + 1);
+        return whole == null
+                ? Math.multiplyExact(limits.realNanos(), variants(0).size() + 1)
+                : whole.patienceNanos();
     }
 
     /** The variant with the choices that its nemesis draws from the task's seed. */
