@@ -15,6 +15,9 @@ public sealed interface Demand {
     /** Clients send commands that take effect on a condition, such as compare-and-set. */
     record Conditions() implements Demand {}
 
+    /** Clients change one object as if it had several types, for example by a write and an addition. */
+    record MixedTypes() implements Demand {}
+
     /** A client measures how its writes travel from these coordinators to the replicas. */
     record Probes(List<NodeId> coordinators) implements Demand {}
 }

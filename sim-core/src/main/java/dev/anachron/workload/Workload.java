@@ -73,6 +73,11 @@ public interface Workload {
         return false;
     }
 
+    /** Whether it may send the first kind of its {@link #changes} for this key, which gives the object a type. */
+    default boolean mayChange(String key) {
+        return false;
+    }
+
     /** The kinds of changes that it may send. Settings about other kinds have no effect. */
     default List<Class<? extends Command>> changes() {
         if (needsSessions()) {

@@ -110,6 +110,7 @@ public final class ScriptReader {
     private final @Nullable Cluster cluster;
     private final CaptionsReader captions;
     private final StatementReader statements;
+    private final MixedTypes types = new MixedTypes();
 
     /**
      * Prepares the reader.
@@ -159,6 +160,8 @@ public final class ScriptReader {
                     refuseLocks(fields, command);
                     refuseTransactions(fields, command);
                     refuseSessions(fields, client, clients);
+                    Tree.entriesOf(fields.find(command.function()))
+                            .forEach(object -> types.add(command, object.place()));
                     captions.read(fields, at, steps.size());
                     List<NodeId> sees = sees(client, clients);
                     steps.add(new ScriptStep(
@@ -169,6 +172,9 @@ public final class ScriptReader {
                             asks(fields, client, command, sees)));
                 }
             }
+        }
+        if (cluster != null) {
+            types.refuse(cluster, clients, problems);
         }
         return steps;
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +34,8 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
     private static final String SETTINGS = "settings";
     static final String ELECTION_TIMEOUT = "election-timeout";
     static final String SYNC_LIMIT = "sync-limit";
+    private static final Map<String, String> TYPES =
+            Map.of("write", "register", "add", "counter", "insert", "set", "remove", "set");
     private static final Pattern NUMBER = Pattern.compile("\\d++(\\.\\d++)?+(?!\\s*[%a-z])");
 
     /** The reading with the fewest mistakes. ZooKeeper ran on Raft only if that spared it one. */
@@ -125,6 +128,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return next.withoutUnknownTimers(problems)
                 .withSessionReads(problems)
                 .withoutForeignPromises(problems)
+                .withOneTypePerKey(problems)
                 .withPercents(problems);
     }
 
@@ -191,6 +195,40 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
             }
         }
         return changed("expect", expect);
+    }
+
+    /** A merging store kept each type of a key as an object of its own. */
+    private StoredVariant withOneTypePerKey(Collection<Problem> problems) {
+        if (!(tree.value("script") instanceof Tree.Items steps)) {
+            return this;
+        }
+        List<Tree> all = new ArrayList<>();
+        for (Tree item : steps.items()) {
+            all.add(item instanceof Mapping step ? withKeyOfItsType(step, problems) : item);
+        }
+        return changed("script", new Tree.Items(steps.place(), all));
+    }
+
+    private Mapping withKeyOfItsType(Mapping step, Collection<Problem> problems) {
+        for (Entry command : step.entries()) {
+            String type = TYPES.get(command.key());
+            for (Entry object : Tree.entriesOf(command.value())) {
+                if (type != null && isRefused(object.place(), problems)) {
+                    String key = object.key() + "-" + type;
+                    notices.notice(
+                            object.place(),
+                            "'" + object.key() + "' has another type, so this step changes '" + key
+                                    + "'");
+                    return with(
+                            step,
+                            command.key(),
+                            new Mapping(
+                                    command.value().place(),
+                                    List.of(new Entry(object.place(), key, object.value()))));
+                }
+            }
+        }
+        return step;
     }
 
     /** A bound of 99 on a share meant 9,900 %. */

@@ -60,6 +60,7 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
                 used.stream().filter(one -> !one.locks()).map(Command::key), List.of("x"))) {
             Command like = used.stream()
                     .filter(one -> one.key().equals(key) && !one.readsOnly())
+                    .filter(one -> !(one instanceof Command.Delete)) // it fits any type
                     .findFirst()
                     .orElse(null);
             if (!(like instanceof Command.Append)) { // a script cannot append

@@ -7,10 +7,13 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.crdt.Update.Added;
 import dev.anachron.base.crdt.Update.Assigned;
+import dev.anachron.base.crdt.Update.Cleared;
 import dev.anachron.base.crdt.Update.Included;
 import dev.anachron.base.crdt.Update.Inserted;
 import dev.anachron.base.crdt.Update.Placed;
 import dev.anachron.base.crdt.Update.Removed;
+import dev.anachron.base.crdt.Update.Reset;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -18,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All objects of one replica. The type of an object follows from its commands: additions belong to
- * counters, insertions to sets, writes to keys of the map, and appended items to sequences.
+ * counters, insertions to sets, writes to keys of the map, and appended items to sequences. A deletion
+ * belongs to any type, and removes what its replica has seen.
  */
 public record ReplicatedObjects(
         SortedMap<String, PnCounter> counters,
@@ -42,7 +46,12 @@ public record ReplicatedObjects(
         object = object == null ? growingSets.get(key) : object;
         object = object == null ? sets.get(key) : object;
         object = object == null ? sequences.get(key) : object;
-        return object == null ? registers.get(key) : object.value();
+        if (object == null) {
+            return registers.get(key);
+        }
+        Value value = object.value();
+        // The map notes each deletion, after which an empty object is no object.
+        return Value.isEmpty(value) && registers.entries().containsKey(key) ? Value.NIL : value;
     }
 
     /**
@@ -71,7 +80,23 @@ public record ReplicatedObjects(
         } else if (command instanceof Command.Write write) {
             return new Assigned(key, write.value(), id);
         }
-        return command instanceof Command.Delete ? new Assigned(key, Value.NIL, id) : null;
+        return command instanceof Command.Delete ? deletion(key, types, id) : null;
+    }
+
+    /** Null for a type that only grows. */
+    private @Nullable Update deletion(String key, Types types, Version id) {
+        PnCounter counter = counters.get(key);
+        OrSet set = sets.get(key);
+        Rga sequence = sequences.get(key);
+        if (counter != null) {
+            return types.counters() == Types.Counters.G_COUNTER ? null : new Reset(key, counter);
+        } else if (set != null) {
+            return new Cleared(key, List.copyOf(set.added().keySet()), id);
+        } else if (sequence != null) {
+            return new Cleared(
+                    key, sequence.shown().stream().map(Rga.Element::id).toList(), id);
+        }
+        return growingSets.containsKey(key) ? null : new Assigned(key, Value.NIL, id);
     }
 
     /** These objects after an update of this replica or another one. */
@@ -87,6 +112,13 @@ public record ReplicatedObjects(
             return withGrowingSet(key, old -> old.with(included.item()));
         } else if (update instanceof Placed placed) {
             return withSequence(key, old -> old.with(placed.id(), placed.after(), placed.items()));
+        } else if (update instanceof Reset reset) {
+            return withCounter(key, old -> old.without(reset.seen()));
+        } else if (update instanceof Cleared cleared) {
+            ReplicatedObjects rest = sequences.containsKey(key)
+                    ? withSequence(key, old -> old.without(cleared.seen()))
+                    : withSet(key, old -> old.without(cleared.seen()));
+            return rest.after(new Assigned(key, Value.NIL, cleared.time()));
         }
         Assigned assigned = (Assigned) update;
         LwwMap map = registers.with(key, assigned.value(), assigned.time());

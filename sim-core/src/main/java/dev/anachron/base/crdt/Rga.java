@@ -5,8 +5,11 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A replicated growable array: a text or another sequence that several people edit (Roh and others,
@@ -76,9 +79,12 @@ public record Rga(List<Element> elements) implements Crdt<Rga> {
         return with(id, after, List.of(item));
     }
 
-    public Rga without(Version id) {
-        return new Rga(
-                elements.stream().map(e -> e.id.equals(id) ? e.asErased() : e).toList());
+    /** Erases elements. As an operation, it must be applied after their insertion. */
+    public Rga without(Collection<Version> ids) {
+        Set<Version> erased = new LinkedHashSet<>(ids);
+        return new Rga(elements.stream()
+                .map(e -> erased.contains(e.id) ? e.asErased() : e)
+                .toList());
     }
 
     /** Merges two sequences by inserting the other one's elements in the order of their ids. */

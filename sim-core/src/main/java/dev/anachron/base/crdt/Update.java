@@ -48,6 +48,27 @@ public sealed interface Update extends Described {
         }
     }
 
+    /** A deletion of the counts that its replica had seen. */
+    record Reset(String key, PnCounter seen) implements Update {
+        @Override
+        public void describe(Description to) {
+            to.word("reset").key(key).value(seen);
+        }
+    }
+
+    /** A deletion of the tags of a set, or the elements of a sequence, that its replica had seen. */
+    record Cleared(String key, List<Version> seen, Version time) implements Update {
+        public Cleared {
+            seen = List.copyOf(seen);
+        }
+
+        @Override
+        public void describe(Description to) {
+            to.word("cleared").key(key);
+            seen.forEach(to::value);
+        }
+    }
+
     /** A write to a key of the map, without a value for a deletion. */
     record Assigned(String key, Value value, Version time) implements Update {
         @Override

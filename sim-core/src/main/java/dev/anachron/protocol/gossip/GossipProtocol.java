@@ -119,6 +119,8 @@ public final class GossipProtocol implements Protocol {
             objections.add(new Objection(
                     "replicas that merge their states cannot test a condition; expected for example"
                             + " protocol: raft"));
+        } else if (demand instanceof Demand.MixedTypes) {
+            objections.add(new Objection("replicas merge each object by its one type"));
         }
         return objections;
     }

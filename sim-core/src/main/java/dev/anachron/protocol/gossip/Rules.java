@@ -90,6 +90,10 @@ record Rules(Set<Bug> bugs) {
         Set<Version> known = new LinkedHashSet<>();
         all.forEach(own -> known.add(own.id()));
         its.elements().stream().filter(element -> !known.contains(element.id())).forEach(all::add);
-        return new Rga(all);
+        return new Rga(all)
+                .without(its.elements().stream()
+                        .filter(Element::erased)
+                        .map(Element::id)
+                        .toList());
     }
 }

@@ -110,8 +110,11 @@ public final class MultiPrimaryProtocol implements Protocol {
      */
     @Override
     public List<Objection> objections(Deployment deployment, Demand demand) {
-        if (demand instanceof Demand.Conditions
-                && deployment.settings().choice("conflicts").equals(Spelling.of(Conflicts.MERGE))) {
+        boolean merges =
+                deployment.settings().choice("conflicts").equals(Spelling.of(Conflicts.MERGE));
+        if (merges && demand instanceof Demand.MixedTypes) {
+            return List.of(new Objection("'conflicts: merge' merges each object by its one type"));
+        } else if (merges && demand instanceof Demand.Conditions) {
             return List.of(new Objection(
                     "objects that merge concurrent changes cannot test a condition; expected for"
                             + " example conflicts: replay"));

@@ -88,6 +88,11 @@ public final class CartWorkload implements Workload {
     }
 
     @Override
+    public boolean mayChange(String key) {
+        return readShare < 1 && key.equals(KEY);
+    }
+
+    @Override
     public List<Class<? extends Command>> changes() {
         return List.of(Command.Insert.class, Command.Remove.class);
     }

@@ -163,6 +163,19 @@ public final class RegisterWorkload implements Workload {
         return index < 3 ? String.valueOf((char) ('x' + index)) : "k" + (index + 1);
     }
 
+    /** Whether {@link #keyName} gives this key for an index below the count. */
+    public static boolean isKey(String key, long count) {
+        long index = key.matches("k\\d{1,18}")
+                ? Long.parseLong(key.substring(1)) - 1
+                : "xyz".indexOf(key);
+        return index >= 0 && index < count && keyName(index).equals(key);
+    }
+
+    @Override
+    public boolean mayChange(String key) {
+        return readShare < 1 && deleteShare < 1 && isKey(key, keys);
+    }
+
     @Override
     public List<Class<? extends Command>> changes() {
         List<Class<? extends Command>> kinds = new ArrayList<>(List.of(Command.Write.class));

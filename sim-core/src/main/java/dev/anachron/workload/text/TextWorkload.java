@@ -57,6 +57,11 @@ public final class TextWorkload implements Workload {
     }
 
     @Override
+    public boolean mayChange(String key) {
+        return readShare < 1 && key.equals(KEY);
+    }
+
+    @Override
     public List<Class<? extends Command>> changes() {
         return List.of(Command.Append.class);
     }

@@ -54,6 +54,11 @@ public final class UsernameWorkload implements Workload {
     }
 
     @Override
+    public boolean mayChange(String key) {
+        return RegisterWorkload.isKey(key, Long.MAX_VALUE);
+    }
+
+    @Override
     public List<Class<? extends Command>> changes() {
         return conditional
                 ? List.of(Command.Write.class, Command.PutIfAbsent.class)

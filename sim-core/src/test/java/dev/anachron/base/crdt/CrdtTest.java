@@ -116,7 +116,7 @@ class CrdtTest {
     @Test
     void lettersCanFollowAnErasedOne() {
         Rga ab = typed(Rga.EMPTY, A, 1, Version.NONE, "ab");
-        Rga erased = ab.without(id(A, 1));
+        Rga erased = ab.without(List.of(id(A, 1)));
         Rga b = typed(ab, B, 3, id(A, 1), "Y");
         assertThat(erased.merge(b).value()).isEqualTo(text("Yb"));
         assertThat(b.merge(erased)).isEqualTo(erased.merge(b));
@@ -171,8 +171,8 @@ class CrdtTest {
                 switch ((int) random.nextLong(4)) {
                     case 0 -> texts[at] = texts[at].merge(texts[(int) random.nextLong(3)]);
                     case 1 -> {
-                        texts[at] = texts[at].without(after);
-                        told = told.without(after);
+                        texts[at] = texts[at].without(List.of(after));
+                        told = told.without(List.of(after));
                     }
                     default -> {
                         texts[at] = typed(texts[at], at + 1L, 10L * step, after, "w" + step);

@@ -1,0 +1,104 @@
+package dev.anachron.load.section;
+
+import dev.anachron.base.Command;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.spi.Demand;
+import dev.anachron.spi.Spelling;
+import dev.anachron.text.SourcePosition;
+import dev.anachron.workload.Workload;
+import dev.anachron.workload.WorkloadKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Refuses the steps that give an object a second type, if the store would ignore them. Workloads of different types have
+ * different keys, so each mixture includes a step.
+ */
+final class MixedTypes {
+    /** In the order in which a merging store prefers them. A read and a deletion fit all. */
+    private enum Type {
+        COUNTER(List.of(Command.Add.class)),
+        SET(List.of(Command.Insert.class, Command.Remove.class)),
+        TEXT(List.of(Command.Append.class)),
+        REGISTER(List.of(Command.Write.class));
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+        private final List<Class<? extends Command>> commands;
+
+        Type(List<Class<? extends Command>> commands) {
+            this.commands = commands;
+        }
+
+        static Optional<Type> of(Class<? extends Command> command) {
+            return Stream.of(values())
+                    .filter(type -> type.commands.contains(command))
+                    .findFirst();
+        }
+    }
+
+    private record Step(Type type, String function, SourcePosition place) {}
+
+    /** The type of an object, and the part of the scenario that decides it. */
+    private record Decision(Type type, String by) {}
+
+    private final Map<String, List<Step>> steps = new LinkedHashMap<>();
+
+    /** @param place that of the object's key */
+    void add(Command command, SourcePosition place) {
+        Type.of(command.getClass())
+                .ifPresent(type -> steps.computeIfAbsent(command.key(), key -> new ArrayList<>())
+                        .add(new Step(type, command.function(), place)));
+    }
+
+    void refuse(Cluster cluster, List<ClientPlan> clients, Problems problems) {
+        String objection =
+                steps.isEmpty() ? "" : WorkloadSupport.objection(cluster, new Demand.MixedTypes());
+        if (objection.isEmpty()) {
+            return;
+        }
+        steps.forEach((key, all) -> {
+            Decision first = clients.stream()
+                    .flatMap(client -> byWorkload(client, key).stream())
+                    .findFirst()
+                    .orElseGet(() -> byScript(all));
+            for (Step step : all) {
+                if (step.type != first.type) {
+                    problems.add(
+                            step.place,
+                            "'" + step.function + "' needs a " + Spelling.of(step.type) + ", but "
+                                    + first.by + " makes '" + key + "' a "
+                                    + Spelling.of(first.type) + ", and " + objection
+                                    + "; expected another key");
+                }
+            }
+        });
+    }
+
+    private static Optional<Decision> byWorkload(ClientPlan client, String key) {
+        WorkloadKind kind = client.workload();
+        if (kind == null) {
+            return Optional.empty();
+        }
+        Workload workload = kind.factory().apply(client.workloadSettings(), 1);
+        return workload.mayChange(key)
+                ? Type.of(workload.changes().get(0))
+                        .map(type -> new Decision(
+                                type, "the workload of " + client.settings().id()))
+                : Optional.empty();
+    }
+
+    private static Decision byScript(List<Step> steps) {
+        Step step = steps.stream().min(Comparator.comparing(Step::type)).orElseThrow();
+        return new Decision(
+                step.type,
+                "the '" + step.function + "'"
+                        + (step.place.line() > 0 ? " in line " + step.place.line() : ""));
+    }
+}
