@@ -72,10 +72,11 @@ final class SurvivingWrites {
                 crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
                         .filter(this::deliveredAfterwards)
                         .limit(1)
-                        .map(crash -> "Messages outlive their sender: those of " + crash.node
-                                + " still arrived after it crashed at "
-                                + SimTime.moment(crash.atNanos)
-                                + ". To lose them, use 'loss' or a partition before the crash."));
+                        .map(
+                                crash -> "Messages outlive their sender: those of " + crash.node
+                                        + " still arrived after it crashed at "
+                                        + SimTime.moment(crash.atNanos)
+                                        + ". To lose them, use 'loss' with 'share: 100%', or a partition, before the crash."));
     }
 
     private Stream<Crash> crashes(List<FaultType> types) {

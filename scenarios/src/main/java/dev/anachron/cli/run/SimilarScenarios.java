@@ -1,14 +1,15 @@
 package dev.anachron.cli.run;
 
 import dev.anachron.check.Verdict;
+import dev.anachron.fault.process.Pause;
 import dev.anachron.library.Library;
 import dev.anachron.load.Heading;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
+import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.SetupValue;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ final class SimilarScenarios {
         }
         List<Heading> catalogue = new Library().headings();
         return Optional.of(defaults(runs.get(0), runs.get(1))
+                        + missedHolder(runs.get(0))
                         + "No variant broke a promise. For built-in examples, type:"
                         + System.lineSeparator() + "  anachron list"
                         + words(runs, catalogue))
@@ -42,6 +44,23 @@ final class SimilarScenarios {
                 && LongestOutage.ofWrites(judged).isEmpty()
                 && judged.verdicts().values().stream()
                         .noneMatch(verdict -> verdict.status() == Verdict.Status.INVALID);
+    }
+
+    /** A pause at a fixed time rarely comes between a client's check of its lease and its write. */
+    private static String missedHolder(Judged judged) {
+        boolean missed = judged.run().history().operations().stream()
+                        .anyMatch(one -> one.command().locks())
+                && judged.variant().setup().faults().stream()
+                        .map(PlannedFault::fault)
+                        .anyMatch(fault -> fault instanceof Pause pause && !pause.withinHandler());
+        return missed
+                ? String.join(
+                        System.lineSeparator(),
+                        "The pause may have missed the lock's holder. To pause it just before its write,",
+                        "use a script and 'within: handler'. For an example, see \"With protocol lock\" in:",
+                        "  anachron help validate",
+                        "")
+                : "";
     }
 
     /** The defaults that matter only in the first variant: one of them may have prevented the failure. */

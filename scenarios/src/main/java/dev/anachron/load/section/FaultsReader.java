@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -7,6 +8,7 @@ import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.Trigger;
+import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Replay;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
@@ -456,14 +458,34 @@ public final class FaultsReader {
         Tree to = fields.find(TO);
         Tree types = fields.find("type");
         Filter filter = new Filter(
-                from == null ? parties.all() : targets.parties(from),
-                to == null ? parties.all() : targets.parties(to),
+                side(from, to),
+                side(to, from),
                 types == null ? List.of() : types(types),
                 fields.optional("term", TERM),
                 fields.optional("key", String::strip),
                 fields.optional("number", NUMBER),
                 Fields.scalars(fields.find("except"), NUMBER, problems));
-        return Arguments.messages(filter, reader.read(fields));
+        Settings settings = reader.read(fields);
+        if (kind.equals(Loss.KIND) && fields.find("share") == null) {
+            problems.notice(
+                    tree.place(),
+                    "without 'share', only " + Shares.percent(settings.share("share"))
+                            + " of these messages are lost; write share: 100% to lose all");
+        }
+        return Arguments.messages(filter, settings);
+    }
+
+    /** An opposite side that is left out or {@code all} singles out no node, so all nodes are the {@code others}. */
+    private List<String> side(@Nullable Tree own, @Nullable Tree opposite) {
+        if (own == null) {
+            return parties.all();
+        }
+        boolean anyNode = opposite == null
+                || Fields.items(opposite).stream()
+                        .anyMatch(word -> Tree.textOf(word).equals(TargetsReader.ALL));
+        return targets.parties(own).stream()
+                .map(word -> anyNode && word.equals(Targets.OTHERS) ? TargetsReader.ALL : word)
+                .toList();
     }
 
     private SettingsReader reader(FaultKind kind) {

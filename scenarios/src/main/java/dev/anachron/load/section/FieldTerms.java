@@ -6,6 +6,10 @@ import java.util.Optional;
 
 /** The words of textbooks and other tools, and what a scenario writes for them. They give hints, and stay refused. */
 public final class FieldTerms {
+    private static final String PAUSED_HOLDER =
+            "to pause a holder between its check of the lease and its write, use a script and"
+                    + " 'within: handler', as 'anachron help validate' shows under \"With protocol lock\"";
+
     private static final String ANY = ".*";
     private static final String SETTINGS = "|cluster|cluster.settings";
     private static final String CLIENT = "clients";
@@ -38,6 +42,9 @@ public final class FieldTerms {
             "a fault on messages has 'from' and 'to' inside, for example delay: { by: 200ms, from: n1, to: n2 }";
     private static final String TOP_SCRIPT =
             "steps belong in 'script' at the top level, for example script: [{ at: 1s, client: alice, read: x }]";
+    private static final String AT_RANDOM = "random(ly)?|any|any-node|roaming";
+    private static final String ROAMING =
+            "write routing: roaming for a random node each time, or routing: sticky to stay with one";
     private static final String WEAK_READS =
             "a client chooses this: consistency: eventual, and sees: [n2, n1] (the nearest first, and the leader too), or asks: n2 in a step";
 
@@ -162,7 +169,12 @@ public final class FieldTerms {
                             "r|w|quorum",
                             "write a level as 'consistency', or 'read-quorum' and 'write-quorum' under 'cluster.settings'")
                     .of("quorum"),
-            advice(CLIENT, A_NODE, "'sees' lists the nodes that it asks, for example sees: [n1]"),
+            advice(CLIENT, "asks", "write routing: sticky to stay with one node")
+                    .when("sticky|same|fixed|first"),
+            advice(CLIENT, "asks", ROAMING).when(AT_RANDOM),
+            advice(CLIENT, "asks", "write routing: VALUE").when("leader|nearest|spread|replicas"),
+            advice(CLIENT, "sticky|affinity|load-balanc.*|balanc.*", ROAMING),
+            advice(CLIENT, A_NODE + "|asks", "'sees' lists the nodes that it asks, for example sees: [n1]"),
             advice(CLIENT, "steps|ops|operations", TOP_SCRIPT),
             advice("clients.workload", "script|steps", TOP_SCRIPT),
             advice(
@@ -298,6 +310,10 @@ public final class FieldTerms {
             advice(LEVEL, "consistency|reads", NO_GUARANTEES)
                     .when(SESSIONS + "|" + GUARANTEES)
                     .of(WITHOUT_GUARANTEES),
+            advice(CLIENT, "routing|sees", ROAMING).when(AT_RANDOM),
+            advice(FAULT + "|faults.pause", "pause|on", PAUSED_HOLDER)
+                    .when("((lock|lease)-?)?(holder|owner)")
+                    .of("lock"),
             advice(
                             FAULT,
                             "gc",

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the targets of faults: names of parties, regions, and words for roles. */
 final class TargetsReader {
     private static final String REGION = "region:";
-    private static final String ALL = "all";
+    static final String ALL = "all";
 
     private static final List<String> OF_NODES =
             Targets.ROLES.stream().filter(role -> !role.equals(Targets.CLIENTS)).toList();

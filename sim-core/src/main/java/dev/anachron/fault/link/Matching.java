@@ -29,10 +29,12 @@ record Matching(
         List<NodeId> to,
         Set<NodeId> senders,
         Set<NodeId> receivers) {
-    /** Stories shorten lists of more parties, if their names follow each other without commas. */
+    /** Resolves both sides together, since {@code others} on one side depends on the other. */
     static Matching of(Filter filter, World world) {
-        List<NodeId> from = Targets.resolve(world, filter.from());
-        List<NodeId> to = Targets.resolve(world, filter.to());
+        List<List<NodeId>> sides =
+                Targets.resolveGroups(world, List.of(filter.from(), filter.to()));
+        List<NodeId> from = sides.get(0);
+        List<NodeId> to = sides.get(1);
         return new Matching(filter, from, to, new LinkedHashSet<>(from), new LinkedHashSet<>(to));
     }
 
