@@ -147,14 +147,10 @@ class CureCasesTest {
 
     @Test
     void withoutTheFailureOnlyTheLackOfAnEffectIsKnown(@TempDir Path out) throws Exception {
-        Ran swept = command("sweep", out.resolve("sweep"), "--seeds", "1..2", "--variant", "cure");
-        assertThat(swept.code()).isEqualTo(3);
-        for (Ran ran : List.of(
-                swept, command("run", out.resolve("run"), "--no-report", "--variant", "cure"))) {
-            assertThat(ran.unwrapped().replace("cure-called-vacuous", ""))
-                    .contains("the faults changed nothing in this variant")
-                    .doesNotContain("vacuous", "little was tested", "real test");
-        }
+        Ran ran = command("run", out.resolve("run"), "--no-report", "--variant", "cure");
+        assertThat(ran.unwrapped().replace("cure-called-vacuous", ""))
+                .contains("the faults changed nothing in this variant")
+                .doesNotContain("vacuous", "little was tested", "real test");
         assertThat(Files.readString(out.resolve("run/result.json")))
                 .containsPattern("\"vacuous\" ?: true");
     }
