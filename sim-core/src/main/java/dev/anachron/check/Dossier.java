@@ -37,6 +37,7 @@ public final class Dossier {
 
     private static final Retained<Map<NodeId, List<Operation>>> BY_CLIENT =
             run -> run.history().byClient();
+    private static final Retained<Map<String, ObjectKind>> KINDS = Dossier::kinds;
     private static final Retained<Long> END = Dossier::lastNanos;
 
     private final Shard shard;
@@ -111,6 +112,30 @@ public final class Dossier {
     /** The operations on each object, in order of name. */
     public Collection<History> byObject() {
         return answer(BY_OBJECT);
+    }
+
+    /** The data type of an object. */
+    public ObjectKind kind(String key) {
+        return answer(KINDS).getOrDefault(key, new ObjectKind.Register());
+    }
+
+    /** The data type of the object of an operation. */
+    public ObjectKind kind(Operation operation) {
+        return kind(operation.command().key());
+    }
+
+    /** The data type of one of {@link #byObject}. */
+    public ObjectKind kind(History object) {
+        return kind(object.operations().get(0));
+    }
+
+    private Map<String, ObjectKind> kinds() {
+        Map<String, ObjectKind> kinds = new LinkedHashMap<>();
+        for (History object : byObject()) {
+            kinds.put(
+                    object.operations().get(0).command().key(), ObjectKind.of(object.operations()));
+        }
+        return kinds;
     }
 
     /** The operations of each client, with those of its further connections. */

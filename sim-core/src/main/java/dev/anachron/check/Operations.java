@@ -12,7 +12,23 @@ public final class Operations {
 
     /** What it adds to a counter; 0 for other commands. */
     public static long delta(Operation operation) {
-        return operation.command() instanceof Command.Add add ? add.delta() : 0;
+        return delta(operation.command());
+    }
+
+    public static long delta(Command command) {
+        return command instanceof Command.Add add ? add.delta() : 0;
+    }
+
+    /** The item that a command puts into a collection or removes from it; null for other commands. */
+    public static @Nullable Value item(Command command) {
+        return command instanceof Command.Remove remove ? remove.item() : addedItem(command);
+    }
+
+    /** The item that a command inserts into a set or removes from it; null for other commands. */
+    public static @Nullable Value setItem(Command command) {
+        return command instanceof Command.Insert || command instanceof Command.Remove
+                ? item(command)
+                : null;
     }
 
     /** The number that it returned; 0 for any other answer. */

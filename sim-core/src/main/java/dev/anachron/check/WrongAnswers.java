@@ -56,7 +56,7 @@ public final class WrongAnswers {
                 .reduce((one, later) -> later)
                 .orElse(null);
         Value dropped = before == null ? null : dropped(before, answer, history);
-        boolean wentBack = before != null && !isEqual(before, answer, history);
+        boolean wentBack = before != null && !isEqual(before, answer, part);
         boolean older = before != null
                 && (order.precedes(order.seen(answer), before.version())
                         || before.client().equals(before.servedBy()))
@@ -105,17 +105,23 @@ public final class WrongAnswers {
                     write.returnedNanos(),
                     own ? before : null,
                     own,
-                    item(write.command()),
+                    Operations.setItem(write.command()),
                     blamed);
         }
         if (!missed.isEmpty()) {
             CommitTimes.Commit commit = missed.get(0);
             Change change = new Change(commit.entry(), commit.command(), null);
             return new WrongAnswer(
-                    answer, change, commit.atNanos(), null, false, item(commit.command()), blamed);
+                    answer,
+                    change,
+                    commit.atNanos(),
+                    null,
+                    false,
+                    Operations.setItem(commit.command()),
+                    blamed);
         }
         Value item = blamed.stream()
-                .map(one -> item(one.command()))
+                .map(one -> Operations.setItem(one.command()))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
@@ -123,12 +129,10 @@ public final class WrongAnswers {
     }
 
     /** Nil equals an empty set, and a counter's 0. */
-    private static boolean isEqual(Operation read, Operation answer, History history) {
+    private static boolean isEqual(Operation read, Operation answer, Dossier part) {
         return Effect.remains(read, answer)
                 || (Effect.sameSum(read.value(), answer.value())
-                        && history.operations().stream()
-                                .anyMatch(one -> one.command() instanceof Command.Add add
-                                        && add.key().equals(read.command().key())));
+                        && part.kind(read) instanceof ObjectKind.Counter);
     }
 
     /** The moment to which the measured staleness of a read reaches back. A story must not claim more. */
@@ -195,7 +199,7 @@ public final class WrongAnswers {
         Optional<Operation> inserted = history.operations().stream()
                 .filter(one -> one.ok()
                         && item != null
-                        && item.equals(item(one.command()))
+                        && item.equals(Operations.setItem(one.command()))
                         && one.command().key().equals(read.command().key()))
                 .findFirst();
         WriteOrder.Write write = order.find(read.version());
@@ -219,12 +223,6 @@ public final class WrongAnswers {
                         && !one.value().equals(Value.of(false)))
                 .filter(one -> command == null || one.command().equals(command))
                 .findFirst();
-    }
-
-    private static @Nullable Value item(Command command) {
-        return command instanceof Command.Insert insert
-                ? insert.item()
-                : command instanceof Command.Remove remove ? remove.item() : null;
     }
 
     /** Whether a read of a register returned a value that no client had asked to write. */

@@ -4,12 +4,13 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.Operations;
 import dev.anachron.check.lost.SetItems;
 import dev.anachron.check.observed.RequestLog;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.spi.FinalState;
 
 import java.util.ArrayList;
@@ -72,34 +73,26 @@ final class ValueRemains implements Remains {
         return false;
     }
 
-    /** An object that got the commands of several types has no meaning as any of them. */
+    /** After a write or deletion of an object with parts, its value does not tell which of them are lost. */
     private void compare(History ofObject) {
-        List<Operation> changes = ofObject.operations().stream()
-                .filter(one -> !one.isRead()
-                        && one.outcome() != Outcome.FAIL
-                        && !one.value().equals(Value.of(false)))
-                .toList();
-        if (changes.isEmpty()) {
+        List<Operation> changes =
+                ofObject.operations().stream().filter(Operation::mayChange).toList();
+        ObjectKind kind = part.kind(ofObject);
+        if (changes.isEmpty() || kind.resets() != ObjectKind.Resets.NONE) {
             return;
         }
         List<Value> values = state.values(changes.get(0).command().key());
-        if (all(changes, Command.Add.class, Command.Add.class)) {
+        if (kind instanceof ObjectKind.Counter) {
             counter(changes, values);
-        } else if (all(changes, Command.Insert.class, Command.Remove.class)) {
+        } else if (kind instanceof ObjectKind.ItemSet) {
             set(changes, values);
             UndoneRemovals.of(ofObject, values, part.trace())
                     .forEach(removal -> lost.set(removal.id()));
-        } else if (all(changes, Command.Append.class, Command.Append.class)) {
+        } else if (kind.appends()) {
             sequence(changes, values);
-        } else if (changes.stream().allMatch(change -> Effect.of(change) != null)) {
+        } else if (kind instanceof ObjectKind.Register) {
             register(changes, values);
         }
-    }
-
-    private static boolean all(List<Operation> changes, Class<?> one, Class<?> other) {
-        return changes.stream()
-                .map(Operation::command)
-                .allMatch(command -> one.isInstance(command) || other.isInstance(command));
     }
 
     /** A write is lost if only values remain whose writes had ended before it began. */
@@ -156,7 +149,7 @@ final class ValueRemains implements Remains {
             long least = 0;
             List<Operation> candidates = new ArrayList<>();
             for (Operation change : changes) {
-                long amount = sign * delta(change);
+                long amount = sign * Operations.delta(change);
                 if (change.ok() && hasVersion(change)) {
                     least += amount;
                     if (amount > 0) {
@@ -178,14 +171,15 @@ final class ValueRemains implements Remains {
     }
 
     private void explain(long difference, List<Operation> candidates) {
-        candidates.sort(Comparator.comparingLong((Operation one) -> -Math.abs(delta(one)))
-                .thenComparingLong(this::nanosUntilCrash));
+        candidates.sort(
+                Comparator.comparingLong((Operation one) -> -Math.abs(Operations.delta(one)))
+                        .thenComparingLong(this::nanosUntilCrash));
         long left = difference;
         Operation smallestKept = null;
         for (Operation candidate : candidates) {
-            if (Math.abs(delta(candidate)) <= left) {
+            if (Math.abs(Operations.delta(candidate)) <= left) {
                 lost.set(candidate.id());
-                left -= Math.abs(delta(candidate));
+                left -= Math.abs(Operations.delta(candidate));
             } else {
                 smallestKept = candidate;
             }
@@ -208,11 +202,7 @@ final class ValueRemains implements Remains {
     private boolean mayCountTwice(List<Operation> changes, int sign) {
         String key = changes.get(0).command().key();
 
-        return changes.stream().anyMatch(change -> sign * delta(change) > 0)
+        return changes.stream().anyMatch(change -> sign * Operations.delta(change) > 0)
                 && RequestLog.of(part).repeatsAddition(key, sign);
-    }
-
-    private static long delta(Operation addition) {
-        return ((Command.Add) addition.command()).delta();
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.check.linearizability;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -136,5 +137,9 @@ record Call(
                 || (returned != null
                         && call.command() instanceof Command.Write write
                         && !returned.contains(write.value()));
+    }
+
+    static ObjectKind kind(List<Call> calls) {
+        return ObjectKind.ofCommands(calls.stream().map(Call::command));
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.Command.CompareAndSet;
 import dev.anachron.base.Command.Write;
 import dev.anachron.base.Value;
@@ -61,7 +60,7 @@ final class Contradiction {
         this.budget = budget;
         this.plain = Call.plain(calls);
         this.pastMayBeForgotten = calls.stream().anyMatch(c -> c.command() instanceof CompareAndSet)
-                && calls.stream().map(Call::command).noneMatch(Contradiction::buildsOnThePast);
+                && !Call.kind(calls).accumulates();
         this.allowance = TRIES * budget;
         this.kept = new boolean[calls.size()];
         Arrays.fill(kept, true);
@@ -87,16 +86,6 @@ final class Contradiction {
         Contradiction contradiction = new Contradiction(encoded.effects(), prefix, budget);
         contradiction.forgetThePast();
         return contradiction.shrink();
-    }
-
-    /** Whether the new value depends on the old one. */
-    private static boolean buildsOnThePast(Command command) {
-        return command instanceof Command.Add
-                || command instanceof Command.Insert
-                || command instanceof Command.Remove
-                || command instanceof Command.Append
-                || command instanceof Command.Enqueue
-                || command instanceof Command.Dequeue;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.LongTable;
 import dev.anachron.check.SingleCopy;
+import dev.anachron.check.order.Growth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -84,19 +85,8 @@ final class Effects {
     /** Prepares the effects of these calls, and of the same calls without their outcomes. */
     Effects(List<Call> calls) {
         this.observed = Observed.by(calls);
-        this.growing = growing(calls);
+        this.growing = Growth.of(Call.kind(calls)) == Growth.SUM;
         this.set = SetStates.of(calls);
-    }
-
-    private static boolean growing(List<Call> calls) {
-        for (Call call : calls) {
-            boolean grows = call.command() instanceof Command.Read
-                    || (call.command() instanceof Command.Add add && add.delta() >= 0);
-            if (!grows) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.Operations;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -51,9 +53,13 @@ final class GrowingCollection {
     /** The operations on one object; null unless it is a set that only grows, or such a list of unique items. */
     static @Nullable GrowingCollection of(List<Operation> told) {
         List<Operation> operations = ProgramOrder.moved(told);
-        GrowingCollection collection = new GrowingCollection(
-                operations,
-                operations.stream().anyMatch(one -> one.command() instanceof Command.Append));
+        ObjectKind kind = ObjectKind.of(operations);
+        if (kind.accumulates()
+                && (!kind.grows() || !kind.hasItems() || kind instanceof ObjectKind.Text)) {
+            return null;
+        }
+        GrowingCollection collection = new GrowingCollection(operations, kind.accumulates() ? kind.appends()
+ : operations.stream().anyMatch(one -> one.command() instanceof Command.Append));
         for (Operation operation : operations) {
             if (operation.outcome() != Outcome.FAIL && !collection.takes(operation)) {
                 return null;
@@ -75,7 +81,7 @@ final class GrowingCollection {
             return value.equals(Value.NIL)
                     || (list ? value instanceof Value.Listing : value instanceof Value.Items);
         }
-        Value item = added(operation);
+        Value item = Operations.addedItem(operation.command());
         if (item == null || (list && additions.containsKey(item))) {
             return false;
         }
@@ -84,16 +90,6 @@ final class GrowingCollection {
                 new Span(operation.invokedNanos(), operation.latestEffectNanos()),
                 Span::earlier);
         return true;
-    }
-
-    private @Nullable Value added(Operation operation) {
-        if (list) {
-            return operation.command() instanceof Command.Append append
-                            && !(append.item() instanceof Value.Text)
-                    ? append.item()
-                    : null;
-        }
-        return operation.command() instanceof Command.Insert insert ? insert.item() : null;
     }
 
     /** The one or two items that cannot be linearized; empty if the object is linearizable. */
@@ -105,7 +101,7 @@ final class GrowingCollection {
     List<Operation> breach() {
         List<Operation> kept = new ArrayList<>();
         for (Operation one : operations) {
-            Value item = added(one);
+            Value item = Operations.addedItem(one.command());
             if (item != null && conflict.contains(item)) {
                 kept.add(one);
             } else if (one.command() instanceof Command.Read && one.ok()) {

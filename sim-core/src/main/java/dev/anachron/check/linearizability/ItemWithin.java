@@ -2,6 +2,7 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,15 +35,9 @@ record ItemWithin(Value item) implements Aspect {
     }
 
     private static @Nullable Value itemOf(Command command) {
-        if (command instanceof Command.Insert insert) {
-            return insert.item();
-        }
-        if (command instanceof Command.Remove remove) {
-            return remove.item();
-        }
         return command instanceof Command.Append append && !(append.item() instanceof Value.Text)
                 ? append.item()
-                : null;
+                : Operations.setItem(command);
     }
 
     private boolean isIn(Value held) {

@@ -2,10 +2,10 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * The values that were read of a text or a list that clients only write, append to, delete and
@@ -26,8 +26,14 @@ final class Observed {
     }
 
     static Observed by(List<Call> calls) {
-        Observed observed = new Observed(
-                grows(calls) && (all(calls, Observed::ofTexts) || all(calls, Observed::ofLists)));
+        ObjectKind kind = Call.kind(calls);
+        Class<?> whole = kind instanceof ObjectKind.Text ? Value.Text.class : Value.Listing.class;
+        Observed observed = new Observed(kind.appends()
+                && calls.stream()
+                        .map(Call::command)
+                        .noneMatch(one -> one.conditional()
+                                || (one instanceof Command.Write write
+                                        && !whole.isInstance(write.value()))));
         if (observed.matters) {
             for (Call call : calls) {
                 if (call.command().readsOnly() && call.result() != null) {
@@ -70,29 +76,5 @@ final class Observed {
                 && whole instanceof Value.Listing longer
                 && longer.values().size() >= list.values().size()
                 && longer.values().subList(0, list.values().size()).equals(list.values());
-    }
-
-    private static boolean grows(List<Call> calls) {
-        return calls.stream().anyMatch(call -> call.command() instanceof Command.Append);
-    }
-
-    private static boolean all(List<Call> calls, Predicate<Command> kind) {
-        return calls.stream()
-                .map(Call::command)
-                .allMatch(command -> command.readsOnly()
-                        || command instanceof Command.Delete
-                        || kind.test(command));
-    }
-
-    private static boolean ofTexts(Command command) {
-        return command instanceof Command.Append append
-                ? append.item() instanceof Value.Text
-                : command instanceof Command.Write write && write.value() instanceof Value.Text;
-    }
-
-    private static boolean ofLists(Command command) {
-        return command instanceof Command.Append append
-                ? !(append.item() instanceof Value.Text)
-                : command instanceof Command.Write write && write.value() instanceof Value.Listing;
     }
 }

@@ -3,10 +3,11 @@ package dev.anachron.check.linearizability;
 import static dev.anachron.check.Operations.delta;
 import static dev.anachron.check.Operations.sum;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
+import dev.anachron.check.order.Growth;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
@@ -58,9 +59,9 @@ final class Sums {
     }
 
     private static boolean grows(List<Operation> all) {
-        return all.stream()
-                .allMatch(o ->
-                        o.isRead() || (o.command() instanceof Command.Add add && add.delta() >= 0));
+        return all.stream().allMatch(Operation::isRead)
+                || Growth.of(ObjectKind.ofCommands(all.stream().map(Operation::command)))
+                        == Growth.SUM;
     }
 
     private static boolean answers(Operation operation) {

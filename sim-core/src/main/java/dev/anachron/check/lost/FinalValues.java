@@ -5,6 +5,7 @@ import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -86,8 +87,7 @@ final class FinalValues {
                     List.of(Evidence.of(lost.get(0)), Evidence.of(read)));
         }
         Set<Value> added = new LinkedHashSet<>(items(last.changes()));
-        boolean isSet = last.overwrites().isEmpty()
-                && !(last.changes().get(0).command() instanceof Command.Append);
+        boolean isSet = last.overwrites().isEmpty() && last.kind instanceof ObjectKind.ItemSet;
         return SetItems.of(read.value()).items().stream()
                 .filter(item -> isSet && !added.contains(item))
                 .findFirst()

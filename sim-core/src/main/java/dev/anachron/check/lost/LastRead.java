@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
@@ -22,11 +23,11 @@ import java.util.stream.Stream;
 
 /** A final read of an object, or without any its last read, with the changes that it should show. */
 public final class LastRead {
-    private static final Question<List<LastRead>> QUESTION = run -> run.byObject().stream()
-            .flatMap(object -> find(object, run.history()))
-            .toList();
+    private static final Question<List<LastRead>> QUESTION =
+            run -> run.byObject().stream().flatMap(object -> find(object, run)).toList();
 
     private final Operation read;
+    final ObjectKind kind;
     private final List<Operation> changes;
     private final List<Operation> overwrites;
 
@@ -47,8 +48,10 @@ public final class LastRead {
      * @param changes those that added something or removed it
      * @param overwrites those that may have replaced the whole object before the read returned
      */
-    private LastRead(Operation read, List<Operation> changes, List<Operation> overwrites) {
+    private LastRead(
+            Operation read, ObjectKind kind, List<Operation> changes, List<Operation> overwrites) {
         this.read = read;
+        this.kind = kind;
         this.changes = changes;
         this.overwrites = overwrites;
         this.replacing = latest(
@@ -92,52 +95,40 @@ public final class LastRead {
         return run.answer(QUESTION);
     }
 
-    private static Stream<LastRead> find(History object, History whole) {
+    private static Stream<LastRead> find(History object, Dossier run) {
         List<Operation> reads = new ArrayList<>();
         List<Operation> changes = new ArrayList<>();
         List<Operation> overwrites = new ArrayList<>();
         for (Operation one : object.operations()) {
             if (one.ok() && one.isRead()) {
-                if (!reads.isEmpty() && !whole.isFinal(reads.get(0))) {
+                if (!reads.isEmpty() && !run.history().isFinal(reads.get(0))) {
                     reads.clear();
                 }
                 reads.add(one);
-            } else if (isPartial(one.command())) {
+            } else if (Effect.ifDone(one.command()) == null && !one.command().readsOnly()) {
                 changes.add(one);
-            } else if (one.outcome() != Outcome.FAIL && Effect.of(one) != null) {
+            } else if (one.mayChange()) {
                 overwrites.add(one);
             }
         }
-        if (isMixed(changes)) {
-            changes.removeIf(one -> one.outcome() == Outcome.FAIL);
-        }
-        if (isMixed(changes)) {
-            changes.clear();
+        // If every change has failed, a read can still show one of them.
+        ObjectKind kind = object.operations().stream().anyMatch(Operation::mayChange)
+                ? run.kind(object)
+                : ObjectKind.ofCommands(changes.stream().map(Operation::command));
+        if (kind instanceof ObjectKind.Mixed) {
             overwrites.clear();
+        }
+        if (!(kind instanceof ObjectKind.Counter
+                || kind instanceof ObjectKind.ItemSet
+                || kind.appends())) {
+            changes.clear();
         }
         return reads.stream()
                 .map(read -> new LastRead(
                         read,
+                        kind,
                         changes,
                         overwrites.stream().filter(one -> !read.precedes(one)).toList()));
-    }
-
-    /** An insertion into a counter replaces its sum, so such an object is neither a counter nor a set. */
-    private static boolean isMixed(List<Operation> changes) {
-        return changes.stream()
-                        .map(one -> one.command() instanceof Command.Remove
-                                ? Command.Insert.class
-                                : one.command().getClass())
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
-    private static boolean isPartial(Command command) {
-        return command instanceof Command.Add
-                || command instanceof Command.Append
-                || command instanceof Command.Insert
-                || command instanceof Command.Remove;
     }
 
     /** The changes that were acknowledged before the read was called, and that nothing can have overwritten. */
@@ -212,7 +203,7 @@ public final class LastRead {
     }
 
     public boolean isCounter() {
-        return !changes.isEmpty() && changes.get(0).command() instanceof Command.Add;
+        return kind instanceof ObjectKind.Counter;
     }
 
     /** By how much a counter is below its least possible sum. */
@@ -245,9 +236,9 @@ public final class LastRead {
                 .reduce(unwritten ? 0 : Long.MIN_VALUE, Math::max);
         return start
                 + perhapsDone()
-                        .mapToLong(one -> Math.max(0, sign * ((Command.Add) one.command()).delta()))
+                        .mapToLong(one -> Math.max(0, sign * Operations.delta(one)))
                         .sum()
-                + done().mapToLong(one -> Math.min(0, sign * ((Command.Add) one.command()).delta()))
+                + done().mapToLong(one -> Math.min(0, sign * Operations.delta(one)))
                         .sum();
     }
 

@@ -3,6 +3,7 @@ package dev.anachron.check.observed;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -69,6 +70,13 @@ record Accesses(
                     Outcome.INFO,
                     Value.NIL));
         }
+    }
+
+    /** The dossier knows a transaction only as a whole. */
+    ObjectKind kind(Dossier run) {
+        return ofTransactions || changes.isEmpty()
+                ? ObjectKind.of(changes)
+                : run.kind(changes.get(0));
     }
 
     boolean isInitial(Value value) {

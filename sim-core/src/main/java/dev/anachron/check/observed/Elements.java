@@ -2,6 +2,7 @@ package dev.anachron.check.observed;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
@@ -22,6 +23,7 @@ final class Elements implements DataType {
     private static final Comparator<Operation> BY_ANSWER =
             Comparator.comparingLong(Operation::returnedNanos);
 
+    private final ObjectKind kind;
     private final Map<Value, Item> items = new LinkedHashMap<>();
 
     /** The writes and deletions of the whole object, which may remove any item. */
@@ -40,9 +42,6 @@ final class Elements implements DataType {
         final Writes added = new Writes();
         final Writes removed = new Writes();
 
-        /** Whether each addition makes another copy of it, as in a list. */
-        boolean repeats;
-
         /** Whether a write of the whole object contains it. */
         boolean written;
 
@@ -52,9 +51,10 @@ final class Elements implements DataType {
         int copies;
     }
 
-    Elements(Accesses accesses) {
+    Elements(Accesses accesses, ObjectKind kind) {
+        this.kind = kind;
         for (Operation change : accesses.changes()) {
-            Value value = itemOf(change);
+            Value value = Operations.item(change.command());
             if (value == null) {
                 resets.add(change);
                 Value.items(Objects.requireNonNull(Effect.of(change)))
@@ -72,9 +72,7 @@ final class Elements implements DataType {
     }
 
     private void add(Operation addition, Value value) {
-        Item item = item(value);
-        item.added.add(addition);
-        item.repeats = addition.command() instanceof Command.Append;
+        item(value).added.add(addition);
 
         if (value instanceof Value.Text word) {
             shown.expect(word);
@@ -83,14 +81,6 @@ final class Elements implements DataType {
 
     private Item item(@Nullable Value value) {
         return items.computeIfAbsent(Objects.requireNonNull(value), unused -> new Item());
-    }
-
-    /** Null for a change of the whole object. */
-    private static @Nullable Value itemOf(Operation change) {
-        Command command = change.command();
-        return command instanceof Command.Remove remove
-                ? remove.item()
-                : Operations.addedItem(command);
     }
 
     private void count(Value value, int more) {
@@ -114,7 +104,7 @@ final class Elements implements DataType {
                 i < acknowledged.size()
                         && acknowledged.get(i).returnedNanos() <= read.invokedNanos();
                 i++) {
-            Value value = itemOf(acknowledged.get(i));
+            Value value = Operations.item(acknowledged.get(i).command());
             (value == null ? items.values() : List.of(item(value))).forEach(this::reopen);
             // An answer in the same instant binds only its own client, so the next read must look
             // again.
@@ -138,7 +128,7 @@ final class Elements implements DataType {
     /** Adds the changes of an item that a read lacks, and returns whether there are any. */
     private boolean addMissed(Item item, Operation read, List<Operation> missed) {
         int before = missed.size();
-        if (item.copies == 0 || (item.repeats && item.copies < item.added.size())) {
+        if (item.copies == 0 || (kind.appends() && item.copies < item.added.size())) {
             Operation removal = Writes.lastToEnd(
                     item.removed.lastToEnd(read.returnedNanos()),
                     resets.lastToEnd(read.returnedNanos()));
@@ -183,8 +173,7 @@ final class Elements implements DataType {
             Collection<Item> concerned = resets.size() > 0
                     ? items.values()
                     : missed.stream()
-                            .map(Elements::itemOf)
-                            .map(this::item)
+                            .map(one -> item(Operations.item(one.command())))
                             .distinct()
                             .toList();
             Set<Operation> still = new LinkedHashSet<>(missed(other, concerned));

@@ -1,9 +1,8 @@
 package dev.anachron.check.observed;
 
-import dev.anachron.base.Command;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
-import dev.anachron.check.order.Effect;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,26 +42,13 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
     }
 
     private static @Nullable DataType type(Accesses accesses, Dossier run) {
-        Class<?> kind = null;
-        for (Operation change : accesses.changes()) {
-            if (Effect.of(change) == null) {
-                Command command = change.command();
-                Class<?> own =
-                        command instanceof Command.Remove || command instanceof Command.Enqueue
-                                ? Command.Insert.class
-                                : command.getClass();
-                if (kind != null && kind != own) {
-                    return null;
-                }
-                kind = own;
-            }
+        ObjectKind kind = accesses.kind(run);
+        if (kind instanceof ObjectKind.Counter) {
+            return new Counter(accesses, run);
+        } else if (kind instanceof ObjectKind.Register) {
+            return new Register(accesses);
         }
-        if (kind == Command.Insert.class || kind == Command.Append.class) {
-            return new Elements(accesses);
-        }
-        return kind == null
-                ? new Register(accesses)
-                : kind == Command.Add.class ? new Counter(accesses, run) : null;
+        return kind.hasItems() ? new Elements(accesses, kind) : null;
     }
 
     /** The changes among these that a read lacks, and that no later one shows. */

@@ -2,7 +2,6 @@ package dev.anachron.check.observed;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
-import dev.anachron.base.Command;
 import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
@@ -105,6 +104,6 @@ final class SumBound {
     }
 
     private long amount(Operation addition) {
-        return sign * ((Command.Add) addition.command()).delta();
+        return sign * Operations.delta(addition);
     }
 }

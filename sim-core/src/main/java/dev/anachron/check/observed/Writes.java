@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Some changes of one object, for questions about their order in real time. */
-final class Writes {
+public final class Writes {
     /** In the order of their calls. */
     private final List<Entry> all = new ArrayList<>(1);
 
@@ -16,10 +16,20 @@ final class Writes {
     private record Entry(Operation change, Operation lastToEnd) {}
 
     /** Changes must come in the order of their calls. */
-    void add(Operation change) {
+    public void add(Operation change) {
         Operation before = all.isEmpty() ? change : all.get(all.size() - 1).lastToEnd;
         all.add(new Entry(
                 change, before.latestEffectNanos() > change.latestEffectNanos() ? before : change));
+    }
+
+    public @Nullable Operation first() {
+        return all.isEmpty() ? null : all.get(0).change;
+    }
+
+    /** Of the changes that a read may show, the one that can have taken effect last. */
+    public @Nullable Operation lastFor(Operation read) {
+        int begun = firstIndex(all, one -> read.precedes(one.change));
+        return begun == 0 ? null : all.get(begun - 1).lastToEnd;
     }
 
     int size() {

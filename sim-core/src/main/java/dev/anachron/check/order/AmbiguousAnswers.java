@@ -3,6 +3,7 @@ package dev.anachron.check.order;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.order.Answers.Lack;
 import dev.anachron.history.Operation;
@@ -75,8 +76,8 @@ final class AmbiguousAnswers {
         this.totals = new long[whole.objects()];
         this.units = new long[writers.slots()];
         this.slots = new int[whole.size()];
-        Arrays.fill(kinds, Kind.OTHER);
         for (int object = 0; object < kinds.length; object++) {
+            kinds[object] = kind(whole.kind(object));
             for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
                 index(object, slot);
             }
@@ -88,11 +89,8 @@ final class AmbiguousAnswers {
         int[] changes = writers.changes(slot);
         for (int change : changes) {
             Operation operation = on.operation(change);
-            Kind kind = kind(operation);
-            boolean first = slot == writers.begin(object) && change == changes[0];
-            kinds[object] = first || kinds[object] == kind ? kind : Kind.OTHER;
             slots[change] = slot;
-            Value left = kind == Kind.REGISTER
+            Value left = kinds[object] == Kind.REGISTER
                     ? Effect.of(operation)
                     : Operations.addedItem(operation.command());
             if (left != null) {
@@ -101,6 +99,8 @@ final class AmbiguousAnswers {
             } else if (operation.command() instanceof Command.Remove remove) {
                 removed.add(List.of(object, remove.item()));
             } else if (operation.command() instanceof Command.Add add) {
+                // Greater numbers could make the sums overflow.
+                kinds[object] = add.delta() > Integer.MAX_VALUE ? Kind.OTHER : kinds[object];
                 sum += add.delta();
                 units[slot] = divisor(units[slot], add.delta());
             }
@@ -114,14 +114,15 @@ final class AmbiguousAnswers {
         return other == 0 ? one : divisor(other, one % other);
     }
 
-    private static Kind kind(Operation change) {
-        Command command = change.command();
-        if (command instanceof Command.Add add) {
-            return add.delta() >= 0 && add.delta() <= Integer.MAX_VALUE ? Kind.COUNTER : Kind.OTHER;
-        } else if (command instanceof Command.Append append) {
-            return append.item() instanceof Value.Text ? Kind.OTHER : Kind.COLLECTION;
+    private static Kind kind(ObjectKind kind) {
+        if (kind instanceof ObjectKind.Counter) {
+            return kind.grows() ? Kind.COUNTER : Kind.OTHER;
+        } else if (kind.hasItems()
+                && !(kind instanceof ObjectKind.Text)
+                && kind.resets() == ObjectKind.Resets.NONE) {
+            return Kind.COLLECTION;
         }
-        return Effect.of(change) == null ? Kind.COLLECTION : Kind.REGISTER;
+        return kind instanceof ObjectKind.Register ? Kind.REGISTER : Kind.OTHER;
     }
 
     /** The number of changes examined so far. */

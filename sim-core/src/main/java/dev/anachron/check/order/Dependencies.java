@@ -5,6 +5,7 @@ import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
@@ -65,7 +66,7 @@ public final class Dependencies {
 
     private static final Question<Boolean> BY_STORE = run -> run.history().operations().stream()
                     .anyMatch(one -> one.ok() && !one.version().equals(Version.NONE))
-            && Replay.explains(run.history());
+            && Replay.explains(run);
 
     final Operation[] operations;
     final int[] object;
@@ -83,8 +84,8 @@ public final class Dependencies {
     final int[] storeBefore;
     final int[] storeAfter;
     final List<RepeatedChange> repeats;
-    final boolean[] growing;
-    private final boolean[] registers;
+    private final Dossier run;
+    private final List<ObjectKind> kinds;
     private final long[] firstChangeNanos;
     final Knowledge knowledge;
     private final VersionOrder versions;
@@ -153,8 +154,8 @@ public final class Dependencies {
         this.objects = from.objects;
         this.storeBefore = from.storeBefore.toArray();
         this.storeAfter = from.storeAfter.toArray();
-        this.growing = from.byObject(ObjectChanges::growing);
-        this.registers = from.byObject(ObjectChanges::register);
+        this.run = from.run;
+        this.kinds = from.kinds();
         this.firstChangeNanos =
                 from.firstChangeNanos.stream().mapToLong(nanos -> nanos).toArray();
         this.knowledge = from.knowledge();
@@ -275,7 +276,7 @@ public final class Dependencies {
     /** Whether versions tell what was read of a counter, a list or a set. */
     boolean sumsByStore() {
         for (int i = 0; knowledge.byStore() && i < objects; i++) {
-            if (!registers[i]) {
+            if (!isRegister(i)) {
                 return true;
             }
         }
@@ -290,7 +291,7 @@ public final class Dependencies {
     /** Whether the store's order of changes gives every answer about counters, lists and sets. */
     boolean storeGivesSums() {
         if (gives == null) {
-            gives = !versions.wentBack() && Replay.givesSums(history);
+            gives = !versions.wentBack() && Replay.givesSums(run);
         }
         return gives;
     }
@@ -405,12 +406,16 @@ public final class Dependencies {
      * text.
      */
     public boolean growsOnly(int object) {
-        return growing[object];
+        return kind(object).hasItems() && kind(object).grows();
     }
 
     /** Whether the object is only written as a whole, so that each read saw exactly one change. */
     public boolean isRegister(int object) {
-        return registers[object];
+        return kind(object) instanceof ObjectKind.Register;
+    }
+
+    public ObjectKind kind(int object) {
+        return kinds.get(object);
     }
 
     /** The changes that the store is known to have applied twice. */

@@ -6,6 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Dependencies.Knowledge;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -31,6 +32,7 @@ final class DependenciesBuilder {
     final Supplier<VersionNotation> notation;
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
     private final List<ObjectChanges> byObject = new ArrayList<>();
+    final Dossier run;
     private final boolean byStore;
     final VersionOrder versions;
 
@@ -63,6 +65,7 @@ final class DependenciesBuilder {
     private @Nullable String ofRefusals;
 
     DependenciesBuilder(Dossier run) {
+        this.run = run;
         this.history = run.history();
         this.notation = () -> Timestamps.notation(run.trace());
         this.versions = VersionOrder.of(run);
@@ -71,6 +74,7 @@ final class DependenciesBuilder {
 
     /** Uses only the answers to clients, and no versions. */
     DependenciesBuilder(History history) {
+        this.run = Dossier.of(history);
         this.history = history;
         this.notation = () -> VersionNotation.PLAIN;
         this.byStore = false;
@@ -112,6 +116,10 @@ final class DependenciesBuilder {
                 byStore, shown.length > 0, opaque, several, ofReads, ofChanges, ofRefusals);
     }
 
+    List<ObjectKind> kinds() {
+        return byObject.stream().map(changes -> changes.kind).toList();
+    }
+
     boolean[] byObject(Predicate<ObjectChanges> property) {
         boolean[] has = new boolean[objects];
         for (int i = 0; i < objects; i++) {
@@ -150,7 +158,7 @@ final class DependenciesBuilder {
 
     private int number(String key) {
         return numbers.computeIfAbsent(key, unused -> {
-            byObject.add(new ObjectChanges());
+            byObject.add(new ObjectChanges(run.kind(key)));
             firstChangeNanos.add(SimTime.NEVER);
             return byObject.size() - 1;
         });

@@ -15,19 +15,19 @@ public final class Effect {
      * nothing.
      */
     public static @Nullable Value of(Operation operation) {
-        Command command = operation.command();
-        Value left = of(command);
-        if (left != null) {
-            return left;
-        }
-        boolean refused = operation.ok() && operation.value().equals(Value.of(false));
-        if (command instanceof Command.CompareAndSet swap && !refused) {
+        return operation.ok()
+                        && operation.command().conditional()
+                        && operation.value().equals(Value.of(false))
+                ? null
+                : ifDone(operation.command());
+    }
+
+    /** The value that a command leaves if its condition is met; null if that depends on the value before. */
+    public static @Nullable Value ifDone(Command command) {
+        if (command instanceof Command.CompareAndSet swap) {
             return found(swap.value());
         }
-        if (command instanceof Command.PutIfAbsent put && !refused) {
-            return found(put.value());
-        }
-        return null;
+        return command instanceof Command.PutIfAbsent put ? found(put.value()) : of(command);
     }
 
     /** The value that a write or a deletion leaves; null for all other commands. */

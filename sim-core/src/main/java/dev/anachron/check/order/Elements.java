@@ -2,6 +2,8 @@ package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.Operations;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,38 +19,21 @@ import org.jspecify.annotations.Nullable;
  * 2020, section 3).
  */
 final class Elements {
-    private enum Kind {
-        LIST,
-        TEXT,
-        SET
-    }
-
+    private final ObjectKind kind;
     private final Map<Value, Integer> byItem = new LinkedHashMap<>();
     private final NavigableMap<String, Integer> byText = new TreeMap<>();
     private int longest;
-    private @Nullable Kind kind;
-    private boolean mixed;
-    private boolean counted;
     private boolean twice;
     private @Nullable Boolean divisible;
 
-    /** Adds the element of a change that may have happened. */
-    void add(int index, Command command) {
-        if (command instanceof Command.Insert insert) {
-            add(Kind.SET, insert.item(), index);
-        } else if (command instanceof Command.Append append) {
-            boolean text = append.item() instanceof Value.Text;
-            add(text ? Kind.TEXT : Kind.LIST, append.item(), index);
-        } else {
-            mixed = true;
-            counted |= command instanceof Command.Add;
-        }
+    Elements(ObjectKind kind) {
+        this.kind = kind;
     }
 
-    private void add(Kind to, Value item, int index) {
-        mixed |= kind != null && kind != to;
-        kind = to;
-        twice |= byItem.putIfAbsent(item, index) != null;
+    /** Adds the element of a change that may have happened. */
+    void add(int index, Command command) {
+        Value item = kind.grows() ? Operations.addedItem(command) : null;
+        twice |= item != null && byItem.putIfAbsent(item, index) != null;
         if (item instanceof Value.Text text) {
             byText.putIfAbsent(text.content(), index);
             longest = Math.max(longest, text.content().length());
@@ -57,20 +42,23 @@ final class Elements {
 
     /** Whether a read tells which changes it saw. */
     boolean tell() {
-        return kind != null && !mixed && !twice && (kind != Kind.TEXT || divisible());
+        return kind.hasItems()
+                && kind.grows()
+                && !twice
+                && (!(kind instanceof ObjectKind.Text) || divisible());
     }
 
     /** Why reads of the object do not tell which changes they saw, as a sentence. */
     String silence(String key) {
-        if (counted) {
+        if (kind instanceof ObjectKind.Counter) {
             return "A read of " + key
                     + " returns a sum, which does not tell whose additions it contains.";
         }
-        if (twice && !mixed) {
+        if (twice) {
             return "The same element was added to " + key
                     + " twice, so reads of it do not tell which changes they saw.";
         }
-        return kind == Kind.TEXT && !mixed
+        return kind instanceof ObjectKind.Text
                 ? "One text appended to " + key
                         + " begins with another one, so reads of it can be split in several ways."
                 : key + " does not only grow, so reads of it do not tell which changes they saw.";
@@ -101,13 +89,13 @@ final class Elements {
         if (Value.isEmpty(answer)) {
             return new int[0];
         }
-        if (kind == Kind.LIST && answer instanceof Value.Listing listing) {
+        if (kind instanceof ObjectKind.ItemList && answer instanceof Value.Listing listing) {
             return found(listing.values());
         }
-        if (kind == Kind.SET && answer instanceof Value.Items items) {
+        if (kind instanceof ObjectKind.ItemSet && answer instanceof Value.Items items) {
             return found(items.items());
         }
-        return kind == Kind.TEXT && answer instanceof Value.Text text
+        return kind instanceof ObjectKind.Text && answer instanceof Value.Text text
                 ? divided(text.content())
                 : null;
     }
@@ -148,6 +136,6 @@ final class Elements {
 
     /** Whether a read also shows the order of the changes. */
     boolean inOrder() {
-        return kind != Kind.SET;
+        return kind.appends();
     }
 }

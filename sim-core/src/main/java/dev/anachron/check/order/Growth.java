@@ -1,11 +1,9 @@
 package dev.anachron.check.order;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
-import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,20 +20,11 @@ public enum Growth {
     /** Any value may follow. */
     NONE;
 
-    /** The growth of the only object of a history. */
-    public static Growth of(History object) {
-        return object.operations().stream()
-                .filter(one -> !one.isRead() && one.outcome() != Outcome.FAIL)
-                .map(change -> of(change.command()))
-                .reduce((one, other) -> one == other ? one : NONE)
-                .orElse(NONE);
-    }
-
-    private static Growth of(Command command) {
-        if (command instanceof Command.Append append) {
-            return append.item() instanceof Value.Text ? TEXT : LIST;
+    public static Growth of(ObjectKind kind) {
+        if (kind.grows() && kind.appends()) {
+            return kind instanceof ObjectKind.Text ? TEXT : LIST;
         }
-        return command instanceof Command.Add add && add.delta() >= 0 ? SUM : NONE;
+        return kind.grows() && kind instanceof ObjectKind.Counter ? SUM : NONE;
     }
 
     public boolean appends() {

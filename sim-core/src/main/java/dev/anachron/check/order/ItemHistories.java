@@ -1,13 +1,14 @@
 package dev.anachron.check.order;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -17,26 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Divides the history of a set into one for each item, since changes of different items commute. */
 final class ItemHistories {
     private ItemHistories() {}
 
     /** Whether clients only insert, remove and read items. */
-    static boolean isSet(History object) {
-        return object.operations().stream()
-                .filter(one -> one.outcome() != Outcome.FAIL)
-                .allMatch(one -> one.isRead()
-                        ? one.value() instanceof Value.Items || one.value().equals(Value.NIL)
-                        : item(one.command()) != null);
-    }
-
-    private static @Nullable Value item(Command command) {
-        if (command instanceof Command.Insert insert) {
-            return insert.item();
-        }
-        return command instanceof Command.Remove remove ? remove.item() : null;
+    static boolean isSet(History object, ObjectKind kind) {
+        return kind instanceof ObjectKind.ItemSet set
+                && set.resets() == ObjectKind.Resets.NONE
+                && object.operations().stream()
+                        .filter(Operation::isRead)
+                        .allMatch(one -> one.value() instanceof Value.Items
+                                || one.value().equals(Value.NIL));
     }
 
     /** Leaves out the reads that only repeat their client's last operation on an item. */
@@ -47,7 +41,7 @@ final class ItemHistories {
         for (Operation operation : set.operations) {
             Set<Value> news =
                     changed.computeIfAbsent(operation.client(), unused -> new LinkedHashSet<>());
-            Value item = item(operation.command());
+            Value item = Operations.setItem(operation.command());
             if (item != null) {
                 news.add(item);
                 byItem.computeIfAbsent(item, unused -> new ArrayList<>()).add(operation);

@@ -3,6 +3,7 @@ package dev.anachron.check.order;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
@@ -58,7 +59,7 @@ final class ItemPredecessors {
     /** The first breach; null if none is certain. */
     static @Nullable Verdict missing(History history, Propagation.Rule rule) {
         return history.byKey().values().stream()
-                .filter(ItemHistories::isSet)
+                .filter(object -> ItemHistories.isSet(object, ObjectKind.of(object.operations())))
                 .flatMap(set -> new ItemPredecessors(rule).breaches(set).limit(1))
                 .findFirst()
                 .orElse(null);

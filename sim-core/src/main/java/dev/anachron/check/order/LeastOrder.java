@@ -15,7 +15,7 @@ final class LeastOrder {
 
     static Serialization of(Dependencies object, Guarantee guarantee, int[] reads) {
         Order order = Order.empty(object);
-        Growth growth = Growth.of(object.history());
+        Growth growth = Growth.of(object.kind(0));
         if (guarantee == Guarantee.MONOTONIC_WRITES) {
             return Serialization.ofEach(order.withObjects(), reads, growth);
         }

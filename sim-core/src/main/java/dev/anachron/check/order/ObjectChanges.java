@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import java.util.LinkedHashMap;
@@ -26,28 +27,19 @@ final class ObjectChanges {
     private final Map<Value, Set<NodeId>> repeaters = new LinkedHashMap<>();
 
     private final NavigableMap<Version, Integer> byVersion = new TreeMap<>();
-    private @Nullable Elements elements;
-    private boolean written;
-    private boolean growing = true;
+    final ObjectKind kind;
+    private final Elements elements;
 
-    ObjectChanges() {
+    ObjectChanges(ObjectKind kind) {
+        this.kind = kind;
+        this.elements = new Elements(kind);
         byValue.put(Value.NIL, Dependencies.INITIAL);
     }
 
     void add(int index, Operation operation, Version version) {
         Command command = operation.command();
         boolean refused = command.conditional() && operation.value().equals(Value.of(false));
-        boolean whole = command instanceof Command.Write
-                || command instanceof Command.Delete
-                || command.conditional();
-        written |= whole;
-        if (!command.readsOnly() && !whole) {
-            elements = elements == null ? new Elements() : elements;
-            elements.add(index, command);
-        }
-        growing &= command instanceof Command.Read
-                || command instanceof Command.Insert
-                || command instanceof Command.Append;
+        elements.add(index, command);
         if (command.readsOnly() || refused) {
             return;
         }
@@ -65,7 +57,7 @@ final class ObjectChanges {
 
     /** Whether the object is only written as a whole, so that each read saw exactly one change. */
     boolean register() {
-        return elements == null;
+        return kind instanceof ObjectKind.Register;
     }
 
     /**
@@ -74,8 +66,7 @@ final class ObjectChanges {
      */
     @Nullable
     Elements elements() {
-        boolean tell = elements != null && !written && elements.tell();
-        return tell ? elements : null;
+        return elements.tell() ? elements : null;
     }
 
     /** Whether reads also show the order of the changes. */
@@ -86,15 +77,10 @@ final class ObjectChanges {
 
     /** Why reads of the object do not tell which changes they saw, as a sentence. */
     String silence(String key) {
-        return elements == null || written
+        return register() || kind.resets() != ObjectKind.Resets.NONE
                 ? key
                         + " is both written and added to, so reads of it do not tell which changes they saw."
                 : elements.silence(key);
-    }
-
-    /** Whether every operation reads the object or adds an element to it. */
-    boolean growing() {
-        return growing;
     }
 
     /**

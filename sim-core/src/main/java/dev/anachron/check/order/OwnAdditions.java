@@ -1,8 +1,8 @@
 package dev.anachron.check.order;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -28,8 +28,8 @@ final class OwnAdditions {
                 .filter(Operation::mayChange)
                 .sorted(Comparator.comparingLong(one -> Math.abs(Operations.delta(one))))
                 .toList();
-        return !additions.isEmpty()
-                && additions.stream().allMatch(one -> one.command() instanceof Command.Add)
+        return ObjectKind.of(additions) instanceof ObjectKind.Counter counter
+                && counter.resets() == ObjectKind.Resets.NONE
                 && object.operations().stream()
                         .filter(Operation::isRead)
                         .map(Operation::client)

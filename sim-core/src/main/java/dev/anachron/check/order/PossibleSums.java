@@ -1,6 +1,5 @@
 package dev.anachron.check.order;
 
-import dev.anachron.base.Command;
 import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.Operation;
@@ -30,10 +29,10 @@ final class PossibleSums {
         this.all = new long[on.objects()];
         for (int i = 0; i < on.size(); i++) {
             int object = on.object(i);
-            if (on.isChange(i) && goal.has(i) && all[object] >= 0) {
-                boolean adds =
-                        on.operation(i).command() instanceof Command.Add add && add.delta() >= 0;
-                all[object] = adds ? all[object] + Operations.delta(on.operation(i)) : -1;
+            if (on.isChange(i) && goal.has(i)) {
+                all[object] = Growth.of(on.kind(object)) == Growth.SUM
+                        ? all[object] + Operations.delta(on.operation(i))
+                        : -1;
             }
         }
     }

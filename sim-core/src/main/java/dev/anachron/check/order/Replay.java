@@ -4,10 +4,10 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.history.History;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.history.Operation;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,10 +24,10 @@ import java.util.Set;
 final class Replay {
     private Replay() {}
 
-    static boolean explains(History history) {
-        return !history.circumstances().leaderless()
-                || history.byKey().values().stream()
-                        .allMatch(ofObject -> explains(ofObject.operations()));
+    static boolean explains(Dossier run) {
+        return !run.history().circumstances().leaderless()
+                || run.byObject().stream()
+                        .allMatch(object -> explains(object.operations(), run.kind(object)));
     }
 
     /**
@@ -35,20 +35,11 @@ final class Replay {
      * answer. They do not if the store lost a change or applied it twice, or if it applied one of
      * unknown outcome.
      */
-    static boolean givesSums(History history) {
-        boolean log = !history.circumstances().leaderless();
-        return history.byKey().values().stream()
-                .map(History::operations)
-                .allMatch(ofObject -> isRegister(ofObject) || givesSums(ofObject, log));
-    }
-
-    private static boolean isRegister(List<Operation> operations) {
-        return operations.stream()
-                .map(Operation::command)
-                .allMatch(command -> command.readsOnly()
-                        || command instanceof Command.Write
-                        || command instanceof Command.Delete
-                        || command.conditional());
+    static boolean givesSums(Dossier run) {
+        boolean log = !run.history().circumstances().leaderless();
+        return run.byObject().stream()
+                .allMatch(object -> run.kind(object) instanceof ObjectKind.Register
+                        || givesSums(object.operations(), log));
     }
 
     private static boolean givesSums(List<Operation> operations, boolean log) {
@@ -79,25 +70,17 @@ final class Replay {
         return everyReadKnown && givesAnswers(operations, changes);
     }
 
-    private static boolean explains(List<Operation> operations) {
-        boolean register = true;
-        List<Operation> changes = new ArrayList<>();
-        for (Operation operation : operations) {
-            Command command = operation.command();
-            if (operation.value() instanceof Value.Siblings) {
-                return false;
-            }
-            register &= command.readsOnly()
-                    || command instanceof Command.Write
-                    || command instanceof Command.Delete;
-            if (operation.ok()
-                    && !command.readsOnly()
-                    && !operation.version().equals(Version.NONE)) {
-                changes.add(operation);
-            }
-        }
-        changes.sort(Comparator.comparing(Operation::version));
-        return register || givesAnswers(operations, changes);
+    private static boolean explains(List<Operation> operations, ObjectKind kind) {
+        List<Operation> changes = operations.stream()
+                .filter(one -> one.ok()
+                        && !one.command().readsOnly()
+                        && !one.version().equals(Version.NONE))
+                .sorted(Comparator.comparing(Operation::version))
+                .toList();
+        boolean blind = kind instanceof ObjectKind.Register
+                && operations.stream().noneMatch(one -> one.command().conditional());
+        return operations.stream().noneMatch(one -> one.value() instanceof Value.Siblings)
+                && (blind || givesAnswers(operations, changes));
     }
 
     private static boolean givesAnswers(List<Operation> operations, List<Operation> changes) {

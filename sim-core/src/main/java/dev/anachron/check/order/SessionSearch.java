@@ -101,7 +101,7 @@ public final class SessionSearch {
         } else if (object.isRegister(0)) {
             return byViews(object);
         } else if (guarantee != Guarantee.MONOTONIC_WRITES
-                && ItemHistories.isSet(object.history())) {
+                && ItemHistories.isSet(object.history(), object.kind(0))) {
             return byItems(object);
         }
         Serializations search = new Serializations(STEPS);
@@ -143,7 +143,7 @@ public final class SessionSearch {
             return breach(together);
         }
         if (guarantee == Guarantee.MONOTONIC_READS) {
-            if (!Growth.of(object.history())
+            if (!Growth.of(object.kind(0))
                     .gainsInTheMiddle(Arrays.stream(reads)
                             .mapToObj(read -> object.operation(read).value())
                             .toList())) {
@@ -161,7 +161,9 @@ public final class SessionSearch {
     /** The time of {@link UniqueItems} is cubic, so a long history of a set gets few tries. */
     private static long cost(Dependencies object) {
         long size = object.size();
-        return ItemHistories.isSet(object.history()) ? size + size * size * size / 250_000 : size;
+        return ItemHistories.isSet(object.history(), object.kind(0))
+                ? size + size * size * size / 250_000
+                : size;
     }
 
     private @Nullable Verdict breach(Verdict verdict) {

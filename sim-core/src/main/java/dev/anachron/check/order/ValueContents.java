@@ -2,6 +2,7 @@ package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.SingleCopy;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ final class ValueContents implements Contents {
     private final Dependencies on;
     private final boolean unknownSwaps;
     private final WorkBudget work;
-    private final BitSet counters = new BitSet();
     private final BitSet applied = new BitSet();
     private final Map<Value, Integer> numbers = new LinkedHashMap<>();
     private final List<Value> values = new ArrayList<>();
@@ -39,11 +39,6 @@ final class ValueContents implements Contents {
         this.on = goal.order().dependencies();
         this.unknownSwaps = unknownSwaps;
         this.work = work;
-        for (int i = 0; i < on.size(); i++) {
-            if (goal.has(i) && on.isChange(i) && on.operation(i).command() instanceof Command.Add) {
-                counters.set(on.object(i));
-            }
-        }
         number(Value.NIL);
     }
 
@@ -92,7 +87,7 @@ final class ValueContents implements Contents {
         if (goal.judges(i)) {
             boolean sameSum = goal.ofGuarantee()
                     && o.isRead()
-                    && counters.get(on.object(i))
+                    && on.kind(on.object(i)) instanceof ObjectKind.Counter
                     && Effect.sameSum(before, o.value());
             return sameSum
                     ? before

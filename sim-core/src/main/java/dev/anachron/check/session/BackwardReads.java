@@ -1,12 +1,12 @@
 package dev.anachron.check.session;
 
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.Violations;
 import dev.anachron.check.order.Dependencies;
-import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -57,16 +57,12 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
                 && !(byStore && other.ok() && order.precedes(other.version(), one.version()));
         SortedMap<Integer, BackwardRead> all = new TreeMap<>();
         for (History object : part.byObject()) {
-            if (!on.versionsGiveSums() || isRegister(object)) {
-                OlderAnswers.in(object, older).forEach(one -> all.put(one.read().id(), one));
+            if (!on.versionsGiveSums() || part.kind(object) instanceof ObjectKind.Register) {
+                OlderAnswers.in(object, part.kind(object), older)
+                        .forEach(one -> all.put(one.read().id(), one));
             }
         }
         return all;
-    }
-
-    private static boolean isRegister(History object) {
-        return object.operations().stream()
-                .allMatch(one -> !one.mayChange() || Effect.of(one) != null);
     }
 
     /** Keeps the words of the proof if it names the only read that went back. */

@@ -3,6 +3,7 @@ package dev.anachron.check.session;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.VersionOrder;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
  */
 final class EqualAnswers {
     private final VersionOrder order;
-    private final boolean counter;
+    private final ObjectKind kind;
 
     /** By the version of an addition, the sum of the acknowledged additions up to there. */
     private final NavigableMap<Version, Long> sums = new TreeMap<>();
@@ -33,19 +34,17 @@ final class EqualAnswers {
     /** By such a sum, the additions that led to it. */
     private final Map<Long, NavigableMap<Version, Operation>> additions = new LinkedHashMap<>();
 
-    EqualAnswers(History object, VersionOrder order) {
+    EqualAnswers(History object, ObjectKind kind, VersionOrder order) {
         this.order = order;
-        List<Operation> changes =
-                object.operations().stream().filter(Operation::mayChange).toList();
-        this.counter = changes.stream().anyMatch(one -> one.command() instanceof Command.Add);
-        if (changes.stream().allMatch(one -> one.command() instanceof Command.Add)) {
-            addUp(changes);
+        this.kind = kind;
+        if (kind instanceof ObjectKind.Counter && kind.resets() == ObjectKind.Resets.NONE) {
+            addUp(object);
         }
     }
 
-    private void addUp(List<Operation> changes) {
-        List<Operation> sorted = new ArrayList<>(changes);
-        sorted.removeIf(one -> !one.ok());
+    private void addUp(History counter) {
+        List<Operation> sorted = new ArrayList<>(counter.operations());
+        sorted.removeIf(one -> !one.ok() || !one.mayChange());
         sorted.sort(Comparator.comparing(order::seen));
         long sum = 0;
         for (Operation change : sorted) {
@@ -64,6 +63,7 @@ final class EqualAnswers {
      * @param own the client's changes of the object so far
      */
     boolean shownBy(Operation read, Version seen, Operation known, List<Operation> own) {
+        boolean counter = kind instanceof ObjectKind.Counter;
         if (Effect.remains(known, read)
                 || (counter && known.isRead() && Effect.sameSum(known.value(), read.value()))) {
             return true;

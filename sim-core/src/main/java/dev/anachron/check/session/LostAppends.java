@@ -6,14 +6,11 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Growth;
 import dev.anachron.check.order.Witness;
-import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,19 +64,9 @@ final class LostAppends {
     /** By object, whether all changes append to the same type, and some read does not tell which it saw. */
     private static boolean[] ambiguous(Dependencies on) {
         boolean[] ambiguous = new boolean[on.objects()];
-        Map<String, History> objects = null;
-        BitSet examined = new BitSet();
         for (int i = 0; i < on.size(); i++) {
-            int object = on.object(i);
-            if (on.source(i) == Dependencies.UNKNOWN
-                    && on.growsOnly(object)
-                    && !examined.get(object)) {
-                examined.set(object);
-                objects = objects == null ? on.history().byKey() : objects;
-                ambiguous[object] = Growth.of(Objects.requireNonNull(
-                                objects.get(on.operation(i).command().key())))
-                        .appends();
-            }
+            ambiguous[on.object(i)] |= on.source(i) == Dependencies.UNKNOWN
+                    && Growth.of(on.kind(on.object(i))).appends();
         }
         return ambiguous;
     }

@@ -3,7 +3,9 @@ package dev.anachron.check.session;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
+import dev.anachron.check.observed.Writes;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -27,54 +29,17 @@ final class OlderAnswers {
     private final BiPredicate<Operation, Operation> older;
 
     /** The changes that leave a value in a register, or put an item into a set, a list or a text. */
-    private final Map<Value, Changes> giving = new LinkedHashMap<>();
+    private final Map<Value, Writes> giving = new LinkedHashMap<>();
 
-    private final Map<Value, Changes> removing = new LinkedHashMap<>();
+    private final Map<Value, Writes> removing = new LinkedHashMap<>();
 
     /** The changes that may take away any item, or lower a sum. */
-    private final Changes clearing = new Changes();
+    private final Writes clearing = new Writes();
 
     private final NavigableSet<String> words = new TreeSet<>();
     private int longestWord;
     private final boolean divisible;
-    private boolean register = true;
-    private boolean counter;
-
-    /** Some changes, in the order in which they began. */
-    private static final class Changes {
-        private final List<Operation> all = new ArrayList<>();
-
-        /** For each change, the one that ended last up to there. */
-        private final List<Operation> latest = new ArrayList<>();
-
-        void add(Operation change) {
-            Operation before = all.isEmpty() ? change : latest.get(all.size() - 1);
-            latest.add(before.latestEffectNanos() > change.latestEffectNanos() ? before : change);
-            all.add(change);
-        }
-
-        @Nullable
-        Operation first() {
-            return all.isEmpty() ? null : all.get(0);
-        }
-
-        /** Of those that began before a read ended, the one that ended last; null for none. */
-        @Nullable
-        Operation lastFor(Operation read) {
-            int begun = 0;
-            int end = all.size();
-            while (begun < end) {
-                int middle = (begun + end) >>> 1;
-                Operation change = all.get(middle);
-                if (read.precedes(change)) {
-                    end = middle;
-                } else {
-                    begun = middle + 1;
-                }
-            }
-            return begun == 0 ? null : latest.get(begun - 1);
-        }
-    }
+    private final ObjectKind kind;
 
     /** A read, and how often it showed an item. */
     private record Shown(Operation read, int count) {}
@@ -95,7 +60,8 @@ final class OlderAnswers {
         final Map<Value, Operation> gone = new LinkedHashMap<>();
     }
 
-    private OlderAnswers(History object, BiPredicate<Operation, Operation> older) {
+    private OlderAnswers(History object, ObjectKind kind, BiPredicate<Operation, Operation> older) {
+        this.kind = kind;
         this.older = older;
         object.operations().stream().filter(Operation::mayChange).forEach(this::add);
         this.divisible = words.stream()
@@ -107,8 +73,9 @@ final class OlderAnswers {
      *
      * @param older whether the first change is certainly older than the second
      */
-    static List<BackwardRead> in(History object, BiPredicate<Operation, Operation> older) {
-        OlderAnswers answers = new OlderAnswers(object, older);
+    static List<BackwardRead> in(
+            History object, ObjectKind kind, BiPredicate<Operation, Operation> older) {
+        OlderAnswers answers = new OlderAnswers(object, kind, older);
         Map<NodeId, Sight> sights = new LinkedHashMap<>();
         List<BackwardRead> found = new ArrayList<>();
         for (Operation read : object.operations()) {
@@ -126,17 +93,12 @@ final class OlderAnswers {
     private void add(Operation change) {
         Command command = change.command();
         Value left = Effect.of(change);
-        register &= left != null;
-        counter |= command instanceof Command.Add;
-        if (command instanceof Command.Insert insert) {
-            of(giving, insert.item()).add(change);
-        } else if (command instanceof Command.Remove remove) {
-            of(removing, remove.item()).add(change);
-        } else if (command instanceof Command.Enqueue enqueue) {
-            of(giving, enqueue.item()).add(change);
-        } else if (command instanceof Command.Append append) {
-            of(giving, append.item()).add(change);
-            if (append.item() instanceof Value.Text text && !text.content().isEmpty()) {
+        Value item = Operations.item(command);
+        if (item != null) {
+            of(command instanceof Command.Remove ? removing : giving, item).add(change);
+            if (kind.appends()
+                    && item instanceof Value.Text text
+                    && !text.content().isEmpty()) {
                 words.add(text.content());
                 longestWord = Math.max(longestWord, text.content().length());
             }
@@ -148,8 +110,8 @@ final class OlderAnswers {
         }
     }
 
-    private static Changes of(Map<Value, Changes> changes, Value value) {
-        return changes.computeIfAbsent(value, unused -> new Changes());
+    private static Writes of(Map<Value, Writes> changes, Value value) {
+        return changes.computeIfAbsent(value, unused -> new Writes());
     }
 
     private static @Nullable Operation later(@Nullable Operation one, @Nullable Operation other) {
@@ -161,10 +123,12 @@ final class OlderAnswers {
 
     /** An earlier read with a newer answer; null for none. The sight learns this answer. */
     private @Nullable Operation newer(Sight sight, Operation read) {
-        if (register) {
+        if (kind instanceof ObjectKind.Register) {
             return newerValue(sight, read);
         }
-        return counter ? greaterSum(sight, read) : newerItems(sight, read);
+        return kind instanceof ObjectKind.Counter
+                ? greaterSum(sight, read)
+                : newerItems(sight, read);
     }
 
     private @Nullable Operation newerValue(Sight sight, Operation read) {
@@ -173,7 +137,7 @@ final class OlderAnswers {
         boolean back = source != null;
         for (Value one : Value.siblings(read.value())) {
             Value value = Effect.found(one);
-            Changes writes = of(giving, value);
+            Writes writes = of(giving, value);
             Operation last = writes.lastFor(read);
             boolean initial = value.equals(Value.NIL);
             back &= last == null ? initial : source != null && older.test(last, source);

@@ -3,25 +3,34 @@ package dev.anachron.check.staleness;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
- * The writes of a register in logs that have diverged. Within an epoch the log decides. Of two epochs, the write that was
+ * The changes of one object in logs that have diverged. Within an epoch the log decides. Of two epochs, the write that was
  * committed later is the newer one.
  */
-final class DivergedLogs {
-    /** By version. */
-    private final List<Commit> commits;
+final class DivergedLogs extends ObjectCommits {
+    /** The versions with which clients were told that their writes were done. */
+    private static final Dossier.Question<Set<Version>> ACKNOWLEDGED = part -> new LinkedHashSet<>(
+            BindingWrites.of(part).stream().map(Operation::version).toList());
 
-    private final NavigableSet<Long> restartsNanos;
+    private final NavigableSet<Long> restartsNanos = new TreeSet<>();
     private final List<Epoch> epochs = new ArrayList<>();
 
     /** The writes of one epoch, and those of them whose clients got the answer. */
@@ -86,9 +95,15 @@ final class DivergedLogs {
     }
 
     DivergedLogs(
-            List<Commit> commits, Set<Version> acknowledged, NavigableSet<Long> restartsNanos) {
-        this.commits = commits;
-        this.restartsNanos = restartsNanos;
+            ObjectKind kind,
+            List<Commit> commits,
+            Supplier<List<Execution>> executions,
+            Dossier part) {
+        super(kind, commits, executions);
+        part.timeline().stops().stream()
+                .filter(stop -> stop.endedBy(ProcessChanged.Change.RESTARTED))
+                .forEach(stop -> restartsNanos.add(stop.toNanos()));
+        Set<Version> acknowledged = part.answer(ACKNOWLEDGED);
         Map<Long, List<Commit>> byEpoch = new LinkedHashMap<>();
         for (Commit commit : commits) {
             byEpoch.computeIfAbsent(commit.entry().epoch(), unused -> new ArrayList<>())
@@ -102,8 +117,10 @@ final class DivergedLogs {
                         .toList()))));
     }
 
-    /** The writes that are newer than a version, and were committed before a moment; listed by version. */
-    Missed after(Version version, long beforeNanos) {
+    /** Lists them by version. */
+    @Override
+    Missed after(Version version, Operation read) {
+        long beforeNanos = read.invokedNanos();
         int place = firstIndex(commits, commit -> commit.entry().compareTo(version) >= 0);
         boolean known = place < commits.size() && commits.get(place).entry().equals(version);
         long seenNanos = known ? commits.get(place).atNanos() : -1;

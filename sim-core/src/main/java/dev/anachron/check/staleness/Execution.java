@@ -2,7 +2,11 @@ package dev.anachron.check.staleness;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change that the store has executed. A read may show it from its call on, and must show it after its commit.
@@ -14,6 +18,12 @@ import dev.anachron.check.staleness.CommitTimes.Commit;
 record Execution(Commit commit, long beganNanos, int rank) {
     Command command() {
         return commit.command();
+    }
+
+    /** Null for a change of the whole object. */
+    @Nullable
+    Value item() {
+        return Operations.item(command());
     }
 
     long committedNanos() {

@@ -8,6 +8,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,18 +57,18 @@ final class ExecutionOrder {
      * that was appended by one call.
      *
      * @param rivals other changes with the versions of the commits
-     * @param changes the operations that may have changed the object, in the order of their calls
      */
     static List<Execution> ofLog(
             List<Commit> commits,
             List<Commit> rivals,
-            List<Operation> changes,
+            History object,
             Predicate<Version> discarded) {
         Set<Commit> optional = new LinkedHashSet<>(rivals);
         List<Commit> byVersion = new ArrayList<>(commits);
         byVersion.addAll(rivals);
         byVersion.sort(Comparator.comparing(Commit::entry));
-        Calls calls = new Calls(changes);
+        Calls calls = new Calls(
+                object.operations().stream().filter(Operation::mayChange).toList());
         Set<Integer> appended = new LinkedHashSet<>();
         List<Execution> all = new ArrayList<>();
         for (Commit commit : acrossEpochs(byVersion)) {

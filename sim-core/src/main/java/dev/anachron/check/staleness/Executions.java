@@ -4,9 +4,13 @@ import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Some changes of one object by rank, for questions about a read's time. Their calls and commits need not be in that order. */
@@ -31,6 +35,16 @@ final class Executions {
             firstCallNanos[i] = Math.min(firstCallNanos[i + 1], all.get(i).beganNanos());
             firstCommitNanos[i] = Math.min(firstCommitNanos[i + 1], all.get(i).committedNanos());
         }
+    }
+
+    /** Groups changes, and keeps their order. */
+    static Map<Value, Executions> by(Function<Execution, Value> value, List<Execution> changes) {
+        Map<Value, List<Execution>> lists = new LinkedHashMap<>();
+        changes.forEach(one -> lists.computeIfAbsent(value.apply(one), unused -> new ArrayList<>())
+                .add(one));
+        Map<Value, Executions> groups = new LinkedHashMap<>();
+        lists.forEach((key, own) -> groups.put(key, new Executions(own)));
+        return groups;
     }
 
     boolean isEmpty() {

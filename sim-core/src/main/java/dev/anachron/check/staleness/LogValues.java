@@ -2,8 +2,8 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
@@ -11,10 +11,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The values of an object along one log. A read misses the committed changes after the last place that has its value. */
-final class LogValues {
+final class LogValues implements ObjectCommits.Comparison {
     /** The entries that changed the value. */
     private final List<Commit> changes = new ArrayList<>();
 
@@ -23,8 +22,12 @@ final class LogValues {
 
     private final boolean counts;
 
-    LogValues(List<Execution> log) {
-        counts = log.stream().anyMatch(entry -> entry.command() instanceof Command.Add);
+    /** For a value that the log never had. */
+    private final ObjectCommits.Comparison otherwise;
+
+    LogValues(ObjectKind kind, List<Execution> log, ObjectCommits.Comparison otherwise) {
+        this.otherwise = otherwise;
+        counts = kind instanceof ObjectKind.Counter;
         Map<Value, List<Execution>> byValue = new LinkedHashMap<>();
         Value held = Value.NIL;
         for (Execution entry : log) {
@@ -44,14 +47,13 @@ final class LogValues {
         return counts && value.equals(Value.of(0)) ? Value.NIL : Effect.found(value);
     }
 
-    /** Null if the log never had the read's value. */
-    @Nullable
-    Missed by(Operation read) {
+    @Override
+    public Missed by(Operation read) {
         Value value = shown(read.value());
         Execution place =
                 places.getOrDefault(value, Executions.NONE).lastBegunBy(read.returnedNanos());
         if (place == null && !value.equals(Value.NIL)) {
-            return null;
+            return otherwise.by(read);
         }
         int from = place == null ? 0 : place.rank() + 1;
         int due = firstIndex(changes, commit -> commit.atNanos() >= read.invokedNanos());

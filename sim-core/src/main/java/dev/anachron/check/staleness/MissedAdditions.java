@@ -3,7 +3,6 @@ package dev.anachron.check.staleness;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.BinarySearch;
-import dev.anachron.base.Command;
 import dev.anachron.check.Operations;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
@@ -90,10 +89,6 @@ final class MissedAdditions {
         }
     }
 
-    static boolean judges(List<Execution> changes) {
-        return changes.stream().allMatch(one -> one.command() instanceof Command.Add);
-    }
-
     MissedAdditions(List<Execution> changes) {
         List<Execution> all = changes.stream().filter(one -> delta(one) != 0).toList();
         up = new Direction(1, all);
@@ -105,7 +100,7 @@ final class MissedAdditions {
     }
 
     private static long delta(Execution addition) {
-        return ((Command.Add) addition.command()).delta();
+        return Operations.delta(addition.command());
     }
 
     Missed by(Operation read) {

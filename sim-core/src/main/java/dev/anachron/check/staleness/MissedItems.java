@@ -2,7 +2,7 @@ package dev.anachron.check.staleness;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.Operations;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.observed.ItemChanges;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * What reads of a set, a list or a text lack. An item is there or not because of the last such change that began before
  * the read ended. The read misses the item's committed changes after that one.
  */
-final class MissedItems {
+final class MissedItems implements ObjectCommits.Comparison {
     private final Map<Value, Item> items = new LinkedHashMap<>();
     private final Executions deletions;
     private final List<Execution> byCommit;
-    private final boolean leaderless;
+    private final ObjectCommits order;
     private final ItemChanges shown = new ItemChanges(this::count);
 
     /** The items that the next read may have wrong. All others were right, and have not changed since. */
@@ -49,34 +49,21 @@ final class MissedItems {
         }
     }
 
-    /** Whether these are the changes of a set, or those of a list or a text. */
-    static boolean judges(List<Execution> changes) {
-        List<Command> commands = changes.stream()
-                .map(Execution::command)
-                .filter(command -> !(command instanceof Command.Delete))
-                .toList();
-        return !commands.isEmpty()
-                && (commands.stream().allMatch(Command.Append.class::isInstance)
-                        || commands.stream()
-                                .allMatch(command -> command instanceof Command.Insert
-                                        || command instanceof Command.Remove));
-    }
-
-    MissedItems(List<Execution> changes, boolean leaderless) {
-        this.leaderless = leaderless;
+    MissedItems(List<Execution> changes, ObjectCommits order) {
+        this.order = order;
         Map<Value, List<Execution>> byItem = new LinkedHashMap<>();
         for (Execution change : changes) {
-            Value item = itemOf(change);
+            Value item = change.item();
             if (item != null && !Value.isEmpty(item)) {
                 byItem.computeIfAbsent(item, unused -> new ArrayList<>()).add(change);
-                if (item instanceof Value.Text word && change.command() instanceof Command.Append) {
+                if (item instanceof Value.Text word && order.kind instanceof ObjectKind.Text) {
                     shown.expect(word);
                 }
             }
         }
         byItem.forEach((value, own) -> items.put(value, new Item(own)));
         deletions = new Executions(
-                changes.stream().filter(one -> itemOf(one) == null).toList());
+                changes.stream().filter(one -> one.item() == null).toList());
         byCommit = changes.stream()
                 .filter(Execution::isCommitted)
                 .sorted(Comparator.comparingLong(Execution::committedNanos))
@@ -85,13 +72,6 @@ final class MissedItems {
 
     private static boolean removes(Execution change) {
         return change.command() instanceof Command.Remove;
-    }
-
-    /** Null for a deletion of the whole object. */
-    private static @Nullable Value itemOf(Execution change) {
-        return change.command() instanceof Command.Remove remove
-                ? remove.item()
-                : Operations.addedItem(change.command());
     }
 
     private void count(Value value, int more) {
@@ -110,7 +90,8 @@ final class MissedItems {
     }
 
     /** It is quickest for reads in the order of their calls. */
-    Missed by(Operation read) {
+    @Override
+    public Missed by(Operation read) {
         reopenCommitted(read);
         shown.moveTo(read);
         Set<Execution> missed = new LinkedHashSet<>();
@@ -140,7 +121,7 @@ final class MissedItems {
                 nextCommit < byCommit.size()
                         && byCommit.get(nextCommit).committedNanos() < read.invokedNanos();
                 nextCommit++) {
-            Value value = itemOf(byCommit.get(nextCommit));
+            Value value = byCommit.get(nextCommit).item();
             deleted |= value == null;
             reopen(value == null ? null : items.get(value));
         }
@@ -162,8 +143,7 @@ final class MissedItems {
         if (addition == null) {
             return missed;
         }
-        boolean appended = addition.command() instanceof Command.Append;
-        if (item.copies == 0 || appended) {
+        if (item.copies == 0 || order.kind.appends()) {
             List<Execution> due = item.added.between(
                     Executions.later(
                             item.removed.lastBegunBy(read.returnedNanos()),
@@ -172,8 +152,7 @@ final class MissedItems {
             due.sort(Comparator.comparingLong(Execution::committedNanos));
             missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
         }
-        if (item.copies > 0
-                && !(appended && itemOf(addition) instanceof Value.Text && isText(read))) {
+        if (item.copies > 0 && !(order.kind instanceof ObjectKind.Text && isText(read))) {
             missed.addAll(removalsAfter(addition, item.removed, read));
             missed.addAll(removalsAfter(addition, deletions, read));
         }
@@ -205,9 +184,8 @@ final class MissedItems {
 
     private List<Execution> removalsAfter(Execution addition, Executions removals, Operation read) {
         List<Execution> after = removals.between(addition, read);
-        after.removeIf(removal -> leaderless
-                && NewerVersions.outlasts(
-                        addition.committedNanos(), removal.beganNanos(), removal.commit(), read));
+        after.removeIf(
+                removal -> order.outlasts(addition.committedNanos(), removal.commit(), read));
         return after;
     }
 }

@@ -1,133 +1,114 @@
 package dev.anachron.check.staleness;
 
-import static dev.anachron.base.BinarySearch.firstIndex;
-
-import dev.anachron.base.Command;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.check.Operations;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.order.Effect;
 import dev.anachron.check.staleness.CommitTimes.Commit;
-import dev.anachron.check.staleness.NewerVersions.Line;
 import dev.anachron.history.Operation;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one object. Its data type decides how a read is compared with them. */
-final class ObjectCommits {
-    private final Line line;
-    private final Function<Operation, Missed> byVersion;
-
-    /** Null for a register, whose value is that of one write. */
-    private final @Nullable Supplier<Function<Operation, Missed>> comparison;
-
-    /** Made for the first read, since many objects have none. */
-    private @Nullable Function<Operation, Missed> byValue;
-
-    private ObjectCommits(
-            Line line,
-            NewerVersions versions,
-            boolean leaderless,
-            @Nullable Supplier<List<Execution>> changes,
-            boolean oneLog) {
-        this.line = line;
-        byVersion = read -> versions.missed(read, line);
-        comparison = changes == null ? null : () -> comparison(changes.get(), leaderless, oneLog);
+/**
+ * The committed changes of one object. Its kind decides how a read is compared with them, and the store's order which of
+ * them are newer than the read's version.
+ */
+abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
+    /** One way to find what a read lacks. */
+    interface Comparison {
+        Missed by(Operation read);
     }
 
-    static ObjectCommits withoutLeader(
-            List<WriteOrder.Write> writes, WriteOrder order, NewerVersions versions) {
-        List<Commit> commits = writes.stream()
-                .filter(write -> write.committedNanos() != SimTime.NEVER)
-                .sorted(Comparator.comparingLong(WriteOrder.Write::committedNanos))
-                .map(write -> new Commit(write.version(), write.committedNanos(), write.command()))
-                .toList();
-        boolean merges = writes.stream().anyMatch(write -> changesAPart(write.command()));
-        return new ObjectCommits(
-                new Line(commits, writes),
-                versions,
-                true,
-                merges ? () -> ExecutionOrder.withoutLeader(writes, order) : null,
-                false);
+    final ObjectKind kind;
+    final List<Commit> commits;
+
+    /** Only reads that are compared by their values need these. */
+    final Supplier<List<Execution>> executions;
+
+    private final Map<@Nullable Value, List<Commit>> commitsByValue = new LinkedHashMap<>();
+
+    ObjectCommits(ObjectKind kind, List<Commit> commits, Supplier<List<Execution>> executions) {
+        this.kind = kind;
+        this.commits = commits;
+        this.executions = executions;
     }
 
-    /**
-     * The entries of a log, or of logs that have diverged.
-     *
-     * @param commits by version
-     * @param rivals other changes with the same versions
-     * @param calls gives the operations that may have changed the object
-     * @param discarded whether a later leader has put another entry in an entry's place
-     */
-    static ObjectCommits ofLog(
-            List<Commit> commits,
-            List<Commit> rivals,
-            Supplier<List<Operation>> calls,
-            Predicate<Version> discarded,
-            NewerVersions versions) {
-        Line line = new Line(commits, List.of());
-        boolean merges = commits.stream().anyMatch(commit -> changesAPart(commit.command()));
-        return new ObjectCommits(
-                line,
-                versions,
-                false,
-                merges ? () -> ExecutionOrder.ofLog(commits, rivals, calls.get(), discarded) : null,
-                merges
-                        && line.inOrder()
-                        && rivals.isEmpty()
-                        && commits.stream().map(Commit::entry).noneMatch(discarded));
+    /** The changes that are newer than a version, and were committed before a read began. */
+    abstract Missed after(Version version, Operation read);
+
+    final Comparison comparison() {
+        return kind.hasItems() && kind.resets() != ObjectKind.Resets.WRITES
+                ? new MissedItems(executions.get(), this)
+                : byValue();
     }
 
-    private static boolean changesAPart(Command command) {
-        return command instanceof Command.Add
-                || command instanceof Command.Remove
-                || Operations.addedItem(command) != null;
-    }
-
-    /** The commit of one entry of a log. */
-    Missed entry(Version version) {
-        List<Commit> commits = line.commits();
-        return Missed.of(commits.subList(
-                firstIndex(commits, one -> one.entry().compareTo(version) >= 0),
-                firstIndex(commits, one -> one.entry().compareTo(version) > 0)));
-    }
-
-    boolean isRegister() {
-        return comparison == null;
-    }
-
-    Missed missedBy(Operation read) {
-        if (byValue == null) {
-            byValue = comparison == null ? byVersion : comparison.get();
+    Comparison byValue() {
+        if (!(kind instanceof ObjectKind.Counter) || kind.resets() != ObjectKind.Resets.NONE) {
+            return this::byVersion;
         }
-        return byValue.apply(read);
-    }
-
-    private Function<Operation, Missed> comparison(
-            List<Execution> changes, boolean leaderless, boolean oneLog) {
-        if (MissedItems.judges(changes)) {
-            return new MissedItems(changes, leaderless)::by;
-        }
-        Function<Operation, Missed> unordered =
-                MissedAdditions.judges(changes) ? bySum(new MissedAdditions(changes)) : byVersion;
-        if (!oneLog) {
-            return unordered;
-        }
-        LogValues log = new LogValues(changes);
-        return read -> {
-            Missed missed = log.by(read);
-            return missed != null ? missed : unordered.apply(read);
-        };
-    }
-
-    /** Each sibling of a counter is the sum that one write left, as in a register. */
-    private Function<Operation, Missed> bySum(MissedAdditions additions) {
+        // Each sibling of a counter is the sum that one write left, as in a register.
+        MissedAdditions additions = new MissedAdditions(executions.get());
         return read ->
-                read.value() instanceof Value.Siblings ? byVersion.apply(read) : additions.by(read);
+                read.value() instanceof Value.Siblings ? byVersion(read) : additions.by(read);
+    }
+
+    /** If a missed write left the value of a read, the read counts as one of that write, since no client can tell the difference. */
+    private Missed byVersion(Operation read) {
+        Version source = source(read);
+        Missed all = after(source, read);
+        if (all.count() > 0 && mayHaveEqualValue(source, Effect.found(read.value()))) {
+            List<Commit> missed = all.commits().get();
+            for (int i = missed.size() - 1; i >= 0; i--) {
+                Optional<Version> equal = standIn(missed.get(i), read);
+                if (equal.isPresent()) {
+                    return after(equal.get(), read);
+                }
+            }
+        }
+        return all;
+    }
+
+    /** The version whose value a read returned. */
+    Version source(Operation read) {
+        return read.version();
+    }
+
+    /** The version, from a missed one on, that gives the value of a read, too. */
+    Optional<Version> standIn(Commit missed, Operation read) {
+        return Optional.of(missed.entry())
+                .filter(unused -> Effect.found(read.value()).equals(left(missed)));
+    }
+
+    boolean mayHaveEqualValue(Version source, Value value) {
+        List<Commit> equal = leaving(value);
+        return equal.size() > 1 || (equal.size() == 1 && !equal.get(0).entry().equals(source));
+    }
+
+    /** Whether the store has merged a change with a removal that overlapped it, and kept the change. */
+    boolean outlasts(long committedNanos, Commit removal, Operation read) {
+        return false;
+    }
+
+    /** The value that a commit left; null if that depends on the value before. */
+    @Nullable
+    Value left(Commit commit) {
+        return Effect.ifDone(commit.command());
+    }
+
+    final List<Commit> leaving(Value value) {
+        if (commitsByValue.isEmpty()) {
+            commitsByValue.put(Value.NIL, new ArrayList<>());
+            for (Commit commit : commits) {
+                commitsByValue
+                        .computeIfAbsent(left(commit), unused -> new ArrayList<>(1))
+                        .add(commit);
+            }
+        }
+        return commitsByValue.getOrDefault(value, List.of());
     }
 }

@@ -99,7 +99,11 @@ public final class Staleness {
             if (operation.ok() && operation.isRead() && measurable(operation)) {
                 ObservedRead least =
                         seen ? observed.get(next++) : new ObservedRead(operation, null, 0);
-                reads.add(with(with(of(least), times.judge(operation)), times.lostWithDisk(least)));
+                ReadStaleness judged = with(of(least), times.judge(operation));
+                reads.add(
+                        least.first() == null
+                                ? judged
+                                : with(judged, times.lostWithDisk(least.first())));
             } else if (seen) {
                 reads.add(of(observed.get(next++)));
             }

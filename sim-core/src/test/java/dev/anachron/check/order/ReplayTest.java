@@ -6,6 +6,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
@@ -103,15 +104,15 @@ class ReplayTest {
     void aStoreWithALeaderIsNotReplayed() {
         add(2, 2, 1);
         add(3, 3, 2);
-        assertThat(Replay.explains(history(false))).isTrue();
+        assertThat(Replay.explains(Dossier.of(history(false)))).isTrue();
     }
 
     private boolean explains() {
-        return Replay.explains(history(true));
+        return Replay.explains(Dossier.of(history(true)));
     }
 
     private boolean givesSums(boolean leaderless) {
-        return Replay.givesSums(history(leaderless));
+        return Replay.givesSums(Dossier.of(history(leaderless)));
     }
 
     private History history(boolean leaderless) {

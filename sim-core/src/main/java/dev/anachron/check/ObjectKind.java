@@ -1,0 +1,108 @@
+package dev.anachron.check;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The data type of an object, as the changes that may have taken effect show it. */
+public sealed interface ObjectKind {
+    /** How clients also replaced an object that has parts. */
+    enum Resets {
+        NONE,
+        DELETIONS,
+        WRITES
+    }
+
+    /** It is only written as a whole, or never changed. */
+    record Register() implements ObjectKind {}
+
+    record Counter(Resets resets, boolean grows) implements ObjectKind {}
+
+    record ItemSet(Resets resets, boolean grows) implements ObjectKind {}
+
+    record ItemList(Resets resets, boolean grows) implements ObjectKind {}
+
+    record Text(Resets resets, boolean grows) implements ObjectKind {}
+
+    record Queue(Resets resets) implements ObjectKind {}
+
+    /** It got the commands of several types, and has no meaning as any of them. */
+    record Mixed() implements ObjectKind {}
+
+    /** A lock, a log, a source of ids, a znode, or the objects of a transaction. */
+    record Other() implements ObjectKind {}
+
+    default Resets resets() {
+        return Resets.NONE;
+    }
+
+    /** Whether no change takes anything away: no reset, no removal and no negative addition. */
+    default boolean grows() {
+        return false;
+    }
+
+    /** Whether its value consists of items that a read shows one by one. */
+    default boolean hasItems() {
+        return appends() || this instanceof ItemSet || this instanceof Queue;
+    }
+
+    default boolean appends() {
+        return this instanceof ItemList || this instanceof Text;
+    }
+
+    /** Whether a value is made of several changes. */
+    default boolean accumulates() {
+        return !(this instanceof Register || this instanceof Other);
+    }
+
+    /** The kind of the only object of these operations. */
+    static ObjectKind of(List<Operation> operations) {
+        return ofCommands(operations.stream().filter(Operation::mayChange).map(Operation::command));
+    }
+
+    /** The kind of an object that gets these commands, whatever becomes of them. */
+    static ObjectKind ofCommands(Stream<Command> commands) {
+        Resets resets = Resets.NONE;
+        boolean falls = false;
+        List<Command> parts = new ArrayList<>();
+        for (Command change : commands.toList()) {
+            if (change instanceof Command.Write || change.conditional()) {
+                resets = Resets.WRITES;
+            } else if (change instanceof Command.Delete) {
+                resets = resets == Resets.NONE ? Resets.DELETIONS : resets;
+            } else if (!change.readsOnly()) {
+                parts.add(change);
+                falls |= change instanceof Command.Remove || Operations.delta(change) < 0;
+            }
+        }
+        ObjectKind kind = new Register();
+        for (Command part : parts) {
+            ObjectKind own = ofPart(part, resets, !falls && resets == Resets.NONE);
+            if (kind instanceof Register || own instanceof Other) {
+                kind = own;
+            } else if (kind.accumulates() && kind.getClass() != own.getClass()) {
+                kind = new Mixed();
+            }
+        }
+        return kind;
+    }
+
+    private static ObjectKind ofPart(Command change, Resets resets, boolean grows) {
+        if (change instanceof Command.Add) {
+            return new Counter(resets, grows);
+        } else if (change instanceof Command.Insert || change instanceof Command.Remove) {
+            return new ItemSet(resets, grows);
+        } else if (change instanceof Command.Append append) {
+            return append.item() instanceof Value.Text
+                    ? new Text(resets, grows)
+                    : new ItemList(resets, grows);
+        }
+        return change instanceof Command.Enqueue || change instanceof Command.Dequeue
+                ? new Queue(resets)
+                : new Other();
+    }
+}

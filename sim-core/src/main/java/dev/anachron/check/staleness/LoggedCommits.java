@@ -1,0 +1,263 @@
+package dev.anachron.check.staleness;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.invariant.BindingWrites;
+import dev.anachron.check.order.ByVersion;
+import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Store;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commits of a store with a log. A write counts from the moment at which the first node applied it, or its client was
+ * told that it had been done.
+ */
+final class LoggedCommits extends CommitTimes {
+    /**
+     * The writes as they were from a moment on. Another era begins when a node whose disk went back in time
+     * gives the versions that it has lost to other writes.
+     */
+    private record Era(long fromNanos, Map<String, ObjectCommits> byKey) {}
+
+    /** From this entry on, what had been done before that moment is lost, and its versions are used again. */
+    private record Cut(Version entry, long atNanos) {
+        boolean removes(Operation write) {
+            return write.returnedNanos() < atNanos && !write.version().precedes(entry);
+        }
+    }
+
+    private final List<Era> eras = new ArrayList<>();
+
+    /** By object, the changes that a node applied in an entry where another node had applied something else. */
+    private final Map<String, Map<List<Object>, Commit>> rivals = new LinkedHashMap<>();
+
+    LoggedCommits(Dossier part) {
+        List<Cut> cuts = new ArrayList<>();
+        long fromNanos = 0;
+        ByVersion<Noted> first = new ByVersion<>();
+        Map<Version, List<Operation>> answered = new LinkedHashMap<>();
+        if (!part.timeline().stops().isEmpty()) {
+            BindingWrites.of(part)
+                    .forEach(write -> answered.computeIfAbsent(
+                                    write.version(), unused -> new ArrayList<>(1))
+                            .add(write));
+        }
+        for (Noted noted : part.trace().events().noted(Fact.Apply.class)) {
+            Version entry = ((Fact.Apply) noted.fact()).entry();
+            Noted before = first.get(entry);
+            boolean another = before != null
+                    && isAnother(before, noted, answered.getOrDefault(entry, List.of()));
+            if (before != null && another && !before.node().equals(noted.node())) {
+                reusedNanos.putIfAbsent(entry, noted.atNanos());
+                addRival(noted);
+            } else if (another) {
+                eras.add(new Era(fromNanos, logged(part, first, cuts)));
+                fromNanos = noted.atNanos();
+                cuts.add(new Cut(entry, fromNanos));
+                first = before(first, entry);
+                before = null;
+            }
+            if (before == null || (!another && noted.atNanos() < before.atNanos())) {
+                first.put(entry, committing(noted, part));
+            }
+        }
+        eras.add(new Era(fromNanos, logged(part, first, cuts)));
+    }
+
+    private void addRival(Noted noted) {
+        Fact.Apply apply = (Fact.Apply) noted.fact();
+        Command command = apply.command();
+        if (apply.effective() && command != null && !command.readsOnly()) {
+            rivals.computeIfAbsent(command.key(), unused -> new LinkedHashMap<>())
+                    .putIfAbsent(
+                            List.of(apply.entry(), command),
+                            new Commit(apply.entry(), noted.atNanos(), command));
+        }
+    }
+
+    /** Whether two requests were applied as the same entry. An equal command is another request if it was made in between. */
+    private static boolean isAnother(Noted one, Noted other, List<Operation> answered) {
+        Command command = ((Fact.Apply) other.fact()).command();
+        return !Objects.equals(((Fact.Apply) one.fact()).command(), command)
+                || (answered.size() > 1
+                        && answered.stream()
+                                .anyMatch(write -> write.command().equals(command)
+                                        && write.invokedNanos() > one.atNanos()
+                                        && write.invokedNanos() < other.atNanos()
+                                        && write.returnedNanos() > other.atNanos()));
+    }
+
+    private static ByVersion<Noted> before(ByVersion<Noted> all, Version entry) {
+        ByVersion<Noted> kept = new ByVersion<>();
+        for (Noted noted : all.inOrder()) {
+            Version version = ((Fact.Apply) noted.fact()).entry();
+            if (version.precedes(entry)) {
+                kept.put(version, noted);
+            }
+        }
+        return kept;
+    }
+
+    private Map<String, ObjectCommits> logged(
+            Dossier part, ByVersion<Noted> applied, List<Cut> cuts) {
+        Map<String, List<Commit>> changes = new LinkedHashMap<>();
+        for (Commit commit : changes(part, applied, cuts).inOrder()) {
+            changes.computeIfAbsent(commit.command().key(), unused -> new ArrayList<>())
+                    .add(commit);
+        }
+        NavigableMap<Long, Long> firstPositions = new TreeMap<>();
+        for (Noted noted : applied.inOrder()) {
+            Version entry = ((Fact.Apply) noted.fact()).entry();
+            firstPositions.putIfAbsent(entry.epoch(), entry.position());
+        }
+        for (Operation write : BindingWrites.of(part)) {
+            firstPositions.merge(write.version().epoch(), write.version().position(), Math::min);
+        }
+        long least = Long.MAX_VALUE;
+        for (Map.Entry<Long, Long> epoch : firstPositions.descendingMap().entrySet()) {
+            least = Math.min(least, epoch.getValue());
+            epoch.setValue(least);
+        }
+        Predicate<Version> discarded = entry -> isDiscarded(entry, firstPositions);
+        Map<String, ObjectCommits> byKey = new LinkedHashMap<>();
+        for (History object : part.byObject()) {
+            String key = object.operations().get(0).command().key();
+            List<Commit> commits = changes.getOrDefault(key, List.of());
+            List<Commit> others =
+                    List.copyOf(rivals.getOrDefault(key, new LinkedHashMap<>()).values());
+            ObjectKind kind = part.kind(key);
+            Supplier<List<Execution>> executions =
+                    () -> ExecutionOrder.ofLog(commits, others, object, discarded);
+            // A register's version names its value, whatever else the logs hold.
+            boolean disputed = kind.accumulates()
+                    && !(others.isEmpty()
+                            && commits.stream().map(Commit::entry).noneMatch(discarded));
+            if (!commits.isEmpty()) {
+                byKey.put(
+                        key,
+                        OneLog.isInOrder(commits) && !disputed
+                                ? new OneLog(kind, commits, executions)
+                                : new DivergedLogs(kind, commits, executions, part));
+            }
+        }
+        return byKey;
+    }
+
+    /** @param firstPositions by epoch, the first position that it or a later epoch has filled */
+    private static boolean isDiscarded(Version entry, NavigableMap<Long, Long> firstPositions) {
+        Map.Entry<Long, Long> later = firstPositions.higherEntry(entry.epoch());
+        return later != null && later.getValue() <= entry.position();
+    }
+
+    /** An entry that was acknowledged counts even if it was lost before any node applied it. */
+    private static ByVersion<Commit> changes(
+            Dossier part, ByVersion<Noted> applied, List<Cut> cuts) {
+        ByVersion<Commit> changes = new ByVersion<>();
+        // Only a condition needs the value, and keeping that of a long set would copy it for each
+        // item.
+        Set<String> conditional = new LinkedHashSet<>();
+        List<Noted> effective = new ArrayList<>();
+        for (Noted noted : applied.inOrder()) {
+            Fact.Apply apply = (Fact.Apply) noted.fact();
+            Command command = apply.command();
+            if (apply.effective() && command != null && !command.readsOnly()) {
+                effective.add(noted);
+                if (command.conditional()) {
+                    conditional.add(command.key());
+                }
+            }
+        }
+        Store store = new Store();
+        for (Noted noted : effective) {
+            Version entry = ((Fact.Apply) noted.fact()).entry();
+            Command command = Objects.requireNonNull(((Fact.Apply) noted.fact()).command());
+            if (!conditional.contains(command.key())
+                    || store.apply(command, entry).cell().version().equals(entry)) {
+                changes.put(entry, new Commit(entry, noted.atNanos(), command));
+            }
+        }
+        for (Operation write : BindingWrites.of(part)) {
+            if (write.version().equals(Version.NONE)
+                    || (!cuts.isEmpty() && cuts.stream().anyMatch(cut -> cut.removes(write)))) {
+                continue;
+            }
+            Version entry = write.version();
+            Commit known = changes.get(entry);
+            if (known == null
+                    ? applied.get(entry) == null
+                    : write.returnedNanos() < known.atNanos()) {
+                changes.put(entry, new Commit(entry, write.returnedNanos(), write.command()));
+            }
+        }
+        return changes;
+    }
+
+    @Override
+    Missed lostWithDisk(Operation write) {
+        ObjectCommits object = eras.size() == 1 ? null : object(write);
+        return object == null
+                ? Missed.NOTHING
+                : Missed.of(object.commits.subList(
+                        firstIndex(
+                                object.commits, one -> one.entry().compareTo(write.version()) >= 0),
+                        firstIndex(
+                                object.commits,
+                                one -> one.entry().compareTo(write.version()) > 0)));
+    }
+
+    @Override
+    @Nullable
+    ObjectCommits object(Operation operation) {
+        int era = eras.size() - 1;
+        while (era > 0 && eras.get(era).fromNanos() > operation.returnedNanos()) {
+            era--;
+        }
+        return eras.get(era).byKey().get(operation.command().key());
+    }
+
+    @Override
+    long confusedSinceNanos(Operation read, ObjectKind kind) {
+        return kind.accumulates() ? SimTime.NEVER : reusedNanos(read.version());
+    }
+
+    /** A standby may replay an entry before its primary commits it. That counts only from when the primary no longer leads. */
+    private static Noted committing(Noted apply, Dossier part) {
+        RoleSpan own = part.timeline().role(apply.node(), apply.atNanos());
+        if (own == null
+                || own.leads()
+                || own.epoch() != ((Fact.Apply) apply.fact()).entry().epoch()) {
+            return apply;
+        }
+        long untilNanos = part.timeline().leaderships().stream()
+                .filter(led -> led.epoch() >= own.epoch() && led.toNanos() > apply.atNanos())
+                .limit(2)
+                .mapToLong(led -> led.epoch() == own.epoch() && led.contains(apply.atNanos())
+                        ? led.toNanos()
+                        : led.fromNanos())
+                .min()
+                .orElse(0);
+        return new Noted(
+                Math.max(apply.atNanos(), untilNanos), apply.node(), apply.fact(), apply.cause());
+    }
+}
