@@ -155,7 +155,7 @@ final class ClientMessages {
     }
 
     /** A negative size announces gaps, so that results from before there were gaps still open. */
-    private static void write(VersionVector context, Encoder to) {
+    static void write(VersionVector context, Encoder to) {
         int size = context.known().size();
         to.out.signed(context.gaps().isEmpty() ? size : -size);
         context.known().forEach((epoch, number) -> {
@@ -172,7 +172,7 @@ final class ClientMessages {
         }
     }
 
-    private static VersionVector context(Decoder from) {
+    static VersionVector context(Decoder from) {
         long size = from.in.signed();
         if (size == 0) {
             return VersionVector.NONE;

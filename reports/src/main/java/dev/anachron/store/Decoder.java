@@ -312,14 +312,17 @@ final class Decoder {
         Command command = command(recent.commands, version.position());
         Value value = value();
         long made = in.natural();
-        if (made == 0) {
-            return new Fact.Written(version, client, Objects.requireNonNull(command), value);
-        }
         List<Version> madeOf = new ArrayList<>();
         while (madeOf.size() < made - 1) {
             madeOf.add(in.version());
         }
-        return new Fact.Written(version, client, Objects.requireNonNull(command), value, madeOf);
+        return new Fact.Written(
+                version,
+                client,
+                Objects.requireNonNull(command),
+                value,
+                made == 0 ? null : madeOf,
+                in.natural() == 0 ? null : ClientMessages.context(this));
     }
 
     /**

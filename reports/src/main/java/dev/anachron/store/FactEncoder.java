@@ -108,6 +108,10 @@ final class FactEncoder {
             if (written.madeOf() != null) {
                 written.madeOf().forEach(encoder::version);
             }
+            out.natural(written.past() == null ? 0 : 1);
+            if (written.past() != null) {
+                ClientMessages.write(written.past(), encoder);
+            }
         } else if (fact instanceof Fact.Acknowledged acknowledged) {
             begin(COMMIT, KNOWN, noted);
             encoder.version(acknowledged.version());

@@ -8,6 +8,7 @@ import dev.anachron.base.LogicalTime;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.base.VersionVector;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
@@ -238,7 +239,8 @@ final class RandomEvents {
                                 party(),
                                 command(),
                                 value(),
-                                random.nextBoolean() ? List.of() : List.of(entry));
+                                random.nextBoolean() ? List.of() : List.of(entry),
+                                random.nextBoolean() ? null : VersionVector.NONE.with(entry));
             case 17 -> new Fact.Acknowledged(entry);
             case 18 ->
                 new Fact.Stored(

@@ -3,6 +3,12 @@ package dev.anachron.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.check.ClientView;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.session.ReadYourWrites;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
@@ -17,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads of values that merge, with the staleness that a reader can work out from the file. */
 class StaleCasesTest {
@@ -36,6 +43,7 @@ class StaleCasesTest {
         subtraction-missed          | base  | 1 | 499
         additions-that-cancel       | base  | 0 | 0
         additions-that-cancel       | more  | 1 | 295
+        additions-that-cancel       | nil   | 1 | 695
         sum-between-the-bounds      | base  | 1 | 295
         retry-replaces-its-addition | base  | 0 | 0
         counter-with-a-fast-clock   | base  | 0 | 0
@@ -44,11 +52,46 @@ class StaleCasesTest {
         siblings-with-a-fast-clock  | cure  | 0 | 0
         delete-beside-a-sibling     | base  | 1 | 96
         transaction-misses-write    | base  | 1 | 64
+        next-removal                | base  | 1 | 199
+        next-removal                | other-client    | 1 | 199
+        next-removal                | during-the-read | 0 | 0
+        next-addition               | base  | 1 | 99
+        nil-after-additions         | base  | 1 | 199
+        nil-from-a-deposed-leader   | base  | 2 | 3
+        nil-before-a-later-addition | base  | 1 | 59
+        concurrent-siblings         | base  | 2 | 799
+        concurrent-siblings         | fast  | 2 | 799
+        concurrent-siblings         | dotted          | 2 | 799
+        concurrent-siblings         | last-write-wins | 1 | 799
         """)
     void aReadIsStaleByWhatItsAnswerLacks(String name, String variant, int stale, double millis)
             throws IOException, InvalidScenarioException {
+        Judged judged = judged(name, variant);
+        assertThat(judged.measure("stale-reads")).isEqualTo(stale);
+        assertThat(judged.measure("staleness.max")).isCloseTo(millis, within(0.5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "next-removal",
+                "next-addition",
+                "nil-after-additions",
+                "nil-from-a-deposed-leader",
+                "nil-before-a-later-addition"
+            })
+    void answersAloneShowThatAClientMissedItsOwnChange(String name)
+            throws IOException, InvalidScenarioException {
+        Dossier run = judged(name, "base").dossier();
+        Dossier alone = Dossier.ofClients(ClientView.of(run.history()));
+        assertThat(new ReadYourWrites().check(run).status()).isEqualTo(Verdict.Status.INVALID);
+        assertThat(Staleness.of(alone)).anyMatch(ReadStaleness::stale);
+    }
+
+    private static Judged judged(String name, String variant)
+            throws IOException, InvalidScenarioException {
         Source source = new Source(name, Files.readString(CASES.resolve(name + ".yaml")));
-        Judged judged = Judgement.check(Runs.simulate(
+        return Judgement.check(Runs.simulate(
                         ScenarioLoader.load(source, Overrides.NONE).scenario(),
                         (setup, seed) -> Simulation.of(setup, seed).run(),
                         Progress.NONE))
@@ -56,7 +99,5 @@ class StaleCasesTest {
                 .filter(one -> one.variant().name().equals(variant))
                 .findFirst()
                 .orElseThrow();
-        assertThat(judged.measure("stale-reads")).isEqualTo(stale);
-        assertThat(judged.measure("staleness.max")).isCloseTo(millis, within(0.5));
     }
 }

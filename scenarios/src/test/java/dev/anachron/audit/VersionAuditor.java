@@ -88,7 +88,8 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                                 stamp.client(),
                                 stamp.command(),
                                 stamp.value(),
-                                written.madeOf())));
+                                written.madeOf(),
+                                written.past())));
         List<Operation> requests = operations()
                 .filter(one -> one.client().equals(stamp.client())
                         && one.command().equals(stamp.command())

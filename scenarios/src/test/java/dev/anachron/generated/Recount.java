@@ -119,7 +119,8 @@ record Recount(String key, List<Operation> changes, List<Operation> reads) {
     /** The acknowledged changes that a read certainly lacks, if each was due from this moment on. */
     List<Operation> missed(Operation read, ToLongFunction<Operation> dueNanos) {
         List<Operation> possible = changes.stream()
-                .filter(one -> one.invokedNanos() <= read.returnedNanos())
+                .filter(one ->
+                        one.invokedNanos() <= read.returnedNanos() && !Changes.before(read, one))
                 .toList();
         List<Operation> due = possible.stream()
                 .filter(one -> Changes.before(one, read)
@@ -127,7 +128,8 @@ record Recount(String key, List<Operation> changes, List<Operation> reads) {
                 .sorted(Comparator.comparingLong(dueNanos))
                 .toList();
         return switch (type()) {
-            case COUNTER -> beyondSum(read.value(), due, possible);
+            case COUNTER ->
+                read.value().equals(Value.NIL) ? due : beyondSum(read.value(), due, possible);
             case MIXED -> List.of();
             default ->
                 due.stream().filter(one -> lacks(read.value(), one, possible)).toList();

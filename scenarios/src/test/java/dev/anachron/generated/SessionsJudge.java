@@ -186,7 +186,8 @@ final class SessionsJudge implements Judge {
         Stream<Operation> breaking(Guarantee guarantee) {
             return reads.stream()
                     .filter(read -> lacksChange(guarantee, read)
-                            || (growingSum && wrongSum(guarantee, read)));
+                            || (growingSum && wrongSum(guarantee, read))
+                            || lacksOwnAddition(guarantee, read));
         }
 
         private boolean lacksChange(Guarantee guarantee, Operation read) {
@@ -204,6 +205,12 @@ final class SessionsJudge implements Judge {
                             .flatMap(first ->
                                     first.isRead() ? shown(first).stream() : Stream.of(first))
                             .anyMatch(due -> absent.contains(due.id()));
+        }
+
+        private boolean lacksOwnAddition(Guarantee guarantee, Operation read) {
+            return read.value().equals(Value.NIL)
+                    && changes.stream().allMatch(one -> one.command() instanceof Command.Add)
+                    && changes.stream().anyMatch(own -> guarantee.relates(own, read));
         }
 
         private boolean wrongSum(Guarantee guarantee, Operation read) {

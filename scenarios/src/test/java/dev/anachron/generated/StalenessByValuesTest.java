@@ -38,7 +38,7 @@ class StalenessByValuesTest {
 
     private boolean failed;
 
-    private static Map<String, Object> quorum(String versions) {
+    static Map<String, Object> quorum(String versions) {
         return map(
                 "protocol",
                 "quorum",
@@ -51,7 +51,7 @@ class StalenessByValuesTest {
         return Arbitraries.randomValue(StalenessByValuesTest::script);
     }
 
-    private static Document script(Random random) {
+    static Document script(Random random) {
         Draws draws = new Draws(random);
         Map<String, Object> cluster = map("nodes", 3);
         cluster.putAll(STORES.get(random.nextInt(STORES.size())));
@@ -73,9 +73,13 @@ class StalenessByValuesTest {
             clients.add(client);
         }
         List<Object> steps = new ArrayList<>();
-        for (int step = 0, millis = 500; step < 16; step++) {
-            millis += Integer.parseInt(draws.oneOf("3", "15", "60"));
-            Map<String, Object> one = map("at", millis + "ms", "client", "c" + draws.between(1, 3));
+        for (int step = 0, millis = 500, client = 1; step < 16; step++) {
+            // Steps of one client at one time run back to back.
+            if (draws.percent(60)) {
+                millis += Integer.parseInt(draws.oneOf("3", "15", "60"));
+                client = draws.between(1, 3);
+            }
+            Map<String, Object> one = map("at", millis + "ms", "client", "c" + client);
             one.putAll(text || draws.percent(50) ? map("read", "x") : change(type, step, draws));
             steps.add(one);
         }
@@ -104,7 +108,14 @@ class StalenessByValuesTest {
 
     private static Map<String, Object> change(Recount.Type type, int step, Draws draws) {
         return switch (type) {
-            case COUNTER -> map("add", map("x", step % 4 == 3 ? draws.between(-2, 5) : 1));
+            case COUNTER ->
+                map(
+                        "add",
+                        map(
+                                "x",
+                                step % 4 == 3
+                                        ? draws.between(-2, 5)
+                                        : draws.oneOf(List.of(1, 1, -1))));
             case SET -> map(draws.oneOf("insert", "remove"), map("x", draws.oneOf("a", "b")));
             default ->
                 draws.percent(20)
@@ -118,7 +129,9 @@ class StalenessByValuesTest {
             throws InvalidScenarioException {
         Findings findings = new Findings();
         failed = true;
-        new StalenessJudge().judge(Judges.run(script), findings);
+        Result result = Judges.run(script);
+        new StalenessJudge().judge(result, findings);
+        new SessionsJudge().judge(result, findings);
         assertThat(findings.defects()).as(script.yaml()).isEmpty();
         failed = false;
         findings.subjects().forEach((subject, found) -> {

@@ -125,6 +125,7 @@ final class StalenessJudge implements Judge {
     private static boolean sumMayLack(
             Recount object, Operation read, List<Operation> early, Commits commits) {
         if (read.value() instanceof Value.Siblings
+                || read.value().equals(Value.NIL)
                 || object.changes().stream().anyMatch(commits::mayRepeat)) {
             return !early.isEmpty();
         }
@@ -134,7 +135,7 @@ final class StalenessJudge implements Judge {
             return sum < ofEarly;
         }
         List<Operation> begun = object.changes().stream()
-                .filter(one -> one.invokedNanos() <= read.returnedNanos())
+                .filter(one -> one.invokedNanos() < read.returnedNanos())
                 .toList();
         return !early.isEmpty()
                 && (sum != begun.stream().mapToLong(Recount::delta).sum()
@@ -170,13 +171,13 @@ final class StalenessJudge implements Judge {
                         .filter(other -> other.command()
                                 .argument()
                                 .equals(change.command().argument()))
-                        .filter(other -> other.ok() && other.invokedNanos() <= read.returnedNanos())
+                        .filter(other -> other.ok() && other.invokedNanos() < read.returnedNanos())
                         .anyMatch(later.and(other -> shows(object, read, other)));
     }
 
     private static List<Operation> sources(Recount object, Operation read, Value value) {
         return object.changes().stream()
-                .filter(one -> one.invokedNanos() <= read.returnedNanos()
+                .filter(one -> one.invokedNanos() < read.returnedNanos()
                         && Changes.argument(one.command()).orElse(Value.NIL).equals(value))
                 .toList();
     }

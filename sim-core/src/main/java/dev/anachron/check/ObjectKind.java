@@ -20,7 +20,13 @@ public sealed interface ObjectKind {
     /** It is only written as a whole, or never changed. */
     record Register() implements ObjectKind {}
 
-    record Counter(Resets resets, boolean grows) implements ObjectKind {}
+    record Counter(Resets resets, boolean grows) implements ObjectKind {
+        /** A store may answer 0 for a counter without additions. After any addition, it never answers nil. */
+        @Override
+        public boolean shows(Value held, Value answer) {
+            return answer.equals(held) || (held.equals(Value.NIL) && answer.equals(Value.of(0)));
+        }
+    }
 
     record ItemSet(Resets resets, boolean grows) implements ObjectKind {}
 
@@ -38,6 +44,11 @@ public sealed interface ObjectKind {
 
     default Resets resets() {
         return Resets.NONE;
+    }
+
+    /** Whether a read may give this answer for a value. Nil equals an empty set, list or text. */
+    default boolean shows(Value held, Value answer) {
+        return answer.equals(held) || (Value.isEmpty(answer) && Value.isEmpty(held));
     }
 
     /** Whether no change takes anything away: no reset, no removal and no negative addition. */

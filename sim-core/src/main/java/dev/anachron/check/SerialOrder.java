@@ -64,10 +64,11 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
 
     /** Replays the order on a single copy, so that a mistake of the search cannot become a proof. */
     static boolean proves(List<Operation> order, List<Operation> all, boolean realTime) {
+        Dossier run = Dossier.of(new History(all));
         Map<String, Value> copy = new TreeMap<>();
         for (int i = 0; i < order.size(); i++) {
             Operation one = order.get(i);
-            Value after = step(copy, one);
+            Value after = step(run, copy, one);
             if (after == null
                     || one.outcome() == Outcome.FAIL
                     || order.subList(0, i).stream()
@@ -81,8 +82,9 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
     }
 
     /** The object's value after the operation; null if a single copy would have given another answer. */
-    static @Nullable Value step(Map<String, Value> copy, Operation one) {
+    static @Nullable Value step(Dossier run, Map<String, Value> copy, Operation one) {
         return SingleCopy.step(
+                run.kind(one),
                 copy.getOrDefault(one.command().key(), Value.NIL),
                 one.command(),
                 one.ok() ? one.value() : null);

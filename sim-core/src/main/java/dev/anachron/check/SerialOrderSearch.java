@@ -1,6 +1,7 @@
 package dev.anachron.check;
 
 import dev.anachron.base.Value;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ final class SerialOrderSearch {
     private static final int STATES_AT_MOST = 200_000;
 
     private final List<Operation> operations;
+    private final Dossier run;
     private final boolean realTime;
     private final List<Operation> order = new ArrayList<>();
     private final Set<State> tried = new LinkedHashSet<>();
@@ -25,6 +27,7 @@ final class SerialOrderSearch {
     private record State(long done, Map<String, Value> copy) {}
 
     SerialOrderSearch(List<Operation> all, boolean realTime) {
+        this.run = Dossier.of(new History(all));
         this.operations =
                 all.stream().filter(one -> one.ok() || one.mayChange()).toList();
         this.realTime = realTime;
@@ -50,7 +53,7 @@ final class SerialOrderSearch {
         }
         for (int i : open) {
             Operation next = operations.get(i);
-            Value after = SerialOrder.step(state.copy, next);
+            Value after = SerialOrder.step(run, state.copy, next);
             if (after == null
                     || needed.stream()
                             .anyMatch(other -> !other.equals(next)

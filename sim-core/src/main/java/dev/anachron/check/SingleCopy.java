@@ -19,9 +19,10 @@ public final class SingleCopy {
      * @param result what the client was told; null when it was told nothing
      * @return null when the object in this state could not have answered so
      */
-    public static @Nullable Value step(Value state, Command command, @Nullable Value result) {
+    public static @Nullable Value step(
+            ObjectKind kind, Value state, Command command, @Nullable Value result) {
         if (command instanceof Command.Read) {
-            return result == null || same(result, state) ? state : null;
+            return result == null || kind.shows(state, result) ? state : null;
         }
         if (command instanceof Command.Acquire) {
             return result instanceof Value.Grant grant ? granted(state, grant) : state;
@@ -30,14 +31,10 @@ public final class SingleCopy {
             return state;
         }
         Value after = command.appliedTo(state);
-        boolean fits =
-                result == null || !command.answers() || same(result, command.answer(state, after));
+        boolean fits = result == null
+                || !command.answers()
+                || kind.shows(command.answer(state, after), result);
         return fits ? after : null;
-    }
-
-    /** Compares two values; nil counts as the empty set, list or text. */
-    private static boolean same(Value answered, Value held) {
-        return answered.equals(held) || (Value.isEmpty(answered) && Value.isEmpty(held));
     }
 
     private static @Nullable Value granted(Value lastToken, Value.Grant grant) {

@@ -56,13 +56,15 @@ public final class WrongAnswers {
                 .reduce((one, later) -> later)
                 .orElse(null);
         Value dropped = before == null ? null : dropped(before, answer, history);
-        boolean wentBack = before != null && !isEqual(before, answer, part);
+        boolean wentBack =
+                before != null && !part.kind(answer).shows(before.value(), answer.value());
         boolean older = before != null
                 && (order.precedes(order.seen(answer), before.version())
                         || before.client().equals(before.servedBy()))
                 && wentBack;
         boolean sumFell = before != null
-                && Operations.sum(answer) < Operations.sum(before)
+                && (Operations.sum(answer) < Operations.sum(before)
+                        || answer.value().equals(Value.NIL))
                 && lacking.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
         Optional<Operation> named = earlier.stream()
                 .filter(one -> !one.isRead()
@@ -126,13 +128,6 @@ public final class WrongAnswers {
                 .findFirst()
                 .orElse(null);
         return new WrongAnswer(answer, null, 0, null, false, item, blamed);
-    }
-
-    /** Nil equals an empty set, and a counter's 0. */
-    private static boolean isEqual(Operation read, Operation answer, Dossier part) {
-        return Effect.remains(read, answer)
-                || (Effect.sameSum(read.value(), answer.value())
-                        && part.kind(read) instanceof ObjectKind.Counter);
     }
 
     /** The moment to which the measured staleness of a read reaches back. A story must not claim more. */

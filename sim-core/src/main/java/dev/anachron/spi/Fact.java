@@ -7,6 +7,7 @@ import dev.anachron.base.LogicalTime;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.base.VersionVector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -254,14 +255,26 @@ public sealed interface Fact extends Described {
      *     sends and saves says it
      * @param madeOf the versions of the object that the coordinator changed into that value; null when every
      *     replica executes the command itself on what it has; not described either
+     * @param past the versions that it replaces, in a store that keeps all others as siblings; null if the greater version wins; not described either
      */
     record Written(
             Version version,
             NodeId client,
             Command command,
             Value value,
-            @Nullable List<Version> madeOf)
+            @Nullable List<Version> madeOf,
+            @Nullable VersionVector past)
             implements Fact {
+        /** In a store without siblings. */
+        public Written(
+                Version version,
+                NodeId client,
+                Command command,
+                Value value,
+                @Nullable List<Version> madeOf) {
+            this(version, client, command, value, madeOf, null);
+        }
+
         /** Of a command that every replica executes itself. */
         public Written(Version version, NodeId client, Command command, Value value) {
             this(version, client, command, value, null);

@@ -145,6 +145,10 @@ final class ValueRemains implements Remains {
 
     /** A sum does not name its parts, so the fewest additions count as lost that explain the difference. */
     private void counter(List<Operation> changes, List<Value> values) {
+        if (values.stream().allMatch(Value.NIL::equals)) {
+            changes.forEach(change -> lost.set(change.id()));
+            return;
+        }
         for (int sign : new int[] {1, -1}) {
             long least = 0;
             List<Operation> candidates = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.anachron.check.linearizability;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.LongTable;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.SingleCopy;
 import dev.anachron.check.order.Growth;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class Effects {
     /** Replaces the values of the states if the object is a set. */
     private final @Nullable SetStates set;
 
+    private final ObjectKind kind;
     private final Observed observed;
     private final boolean growing;
     private final Map<Value, Integer> numbers = new LinkedHashMap<>();
@@ -84,8 +86,9 @@ final class Effects {
 
     /** Prepares the effects of these calls, and of the same calls without their outcomes. */
     Effects(List<Call> calls) {
-        this.observed = Observed.by(calls);
-        this.growing = Growth.of(Call.kind(calls)) == Growth.SUM;
+        this.kind = Call.kind(calls);
+        this.observed = Observed.by(kind, calls);
+        this.growing = Growth.of(kind) == Growth.SUM;
         this.set = SetStates.of(calls);
     }
 
@@ -243,6 +246,6 @@ final class Effects {
 
     private @Nullable Value after(Value before, Effect what) {
         boolean unseen = before.equals(Observed.UNSEEN) && what.command() instanceof Command.Append;
-        return unseen ? before : SingleCopy.step(before, what.command(), what.result());
+        return unseen ? before : SingleCopy.step(kind, before, what.command(), what.result());
     }
 }

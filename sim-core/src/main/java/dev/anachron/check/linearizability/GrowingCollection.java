@@ -58,8 +58,12 @@ final class GrowingCollection {
                 && (!kind.grows() || !kind.hasItems() || kind instanceof ObjectKind.Text)) {
             return null;
         }
-        GrowingCollection collection = new GrowingCollection(operations, kind.accumulates() ? kind.appends()
- : operations.stream().anyMatch(one -> one.command() instanceof Command.Append));
+        GrowingCollection collection = new GrowingCollection(
+                operations,
+                kind.accumulates()
+                        ? kind.appends()
+                        : operations.stream()
+                                .anyMatch(one -> one.command() instanceof Command.Append));
         for (Operation operation : operations) {
             if (operation.outcome() != Outcome.FAIL && !collection.takes(operation)) {
                 return null;

@@ -25,8 +25,7 @@ final class Observed {
         this.matters = matters;
     }
 
-    static Observed by(List<Call> calls) {
-        ObjectKind kind = Call.kind(calls);
+    static Observed by(ObjectKind kind, List<Call> calls) {
         Class<?> whole = kind instanceof ObjectKind.Text ? Value.Text.class : Value.Listing.class;
         Observed observed = new Observed(kind.appends()
                 && calls.stream()

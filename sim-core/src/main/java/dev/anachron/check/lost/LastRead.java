@@ -154,10 +154,11 @@ public final class LastRead {
     /** The acknowledged changes that it lacks. A sum does not tell which, so its last addition represents them. */
     Stream<Operation> lacked() {
         if (isCounter()) {
+            boolean empty = read.value().equals(Value.NIL);
             return done()
-                    .filter(one -> Operations.delta(one) > 0)
+                    .filter(one -> empty || Operations.delta(one) > 0)
                     .reduce((one, later) -> later)
-                    .filter(one -> shortfall() > 0)
+                    .filter(one -> empty || shortfall() > 0)
                     .stream();
         } else if (!changes.isEmpty()) {
             return done().filter(this::lacksItem);

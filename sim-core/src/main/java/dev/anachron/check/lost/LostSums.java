@@ -1,6 +1,7 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
@@ -25,6 +26,9 @@ final class LostSums {
 
     /** By amount, the number of additions that may or may not count. */
     private final Map<Long, Integer> doubtful = new TreeMap<>();
+
+    /** Whether the counter certainly has a value. */
+    private boolean due;
 
     private long certain;
     private long least;
@@ -61,6 +65,7 @@ final class LostSums {
         }
         if (operation.ok() && operation.returnedNanos() <= read.invokedNanos()) {
             certain += add.delta();
+            due = true;
         } else if (operation.outcome() != Outcome.FAIL && !read.precedes(operation)) {
             least += Math.min(0, add.delta());
             greatest += Math.max(0, add.delta());
@@ -107,7 +112,12 @@ final class LostSums {
     private @Nullable Verdict wrong(Operation read) {
         long shown = LastRead.sum(read);
         if (isPossible(shown - certain)) {
-            return null;
+            return due && read.value().equals(Value.NIL)
+                    ? Verdict.invalid(
+                            read.client()
+                                    + " found no value in the end, although additions were acknowledged.",
+                            List.of(Evidence.of(read)))
+                    : null;
         }
         String unknown = least == 0 && greatest == 0
                 ? ""

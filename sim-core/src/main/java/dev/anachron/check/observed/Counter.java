@@ -3,27 +3,30 @@ package dev.anachron.check.observed;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A read of a counter misses additions if its sum is out of their {@linkplain SumBound bounds}. */
 final class Counter implements DataType {
     private final Dossier run;
+    private final Writes acknowledged = new Writes();
     private final List<Period> periods = new ArrayList<>();
 
     /**
      * The time from a write or deletion of the whole counter to the call of the next one.
      *
      * @param reset null for the time before the first
+     * @param next null for the time after the last
      * @param bounds empty if another write may have come after this one
      */
-    private record Period(@Nullable Operation reset, long untilNanos, List<SumBound> bounds) {}
+    private record Period(
+            @Nullable Operation reset, @Nullable Operation next, List<SumBound> bounds) {}
 
     Counter(Accesses accesses, Dossier run) {
         this.run = run;
@@ -33,25 +36,28 @@ final class Counter implements DataType {
         for (Operation change : accesses.changes()) {
             if (change.command() instanceof Command.Add) {
                 additions.add(change);
+                if (change.ok()) {
+                    acknowledged.add(change);
+                }
             } else {
-                addPeriod(earlier, reset, change.invokedNanos(), additions);
+                addPeriod(earlier, reset, change, additions);
                 additions.removeIf(one -> one.precedes(change));
                 earlier = Writes.lastToEnd(earlier, reset);
                 reset = change;
             }
         }
-        addPeriod(earlier, reset, SimTime.NEVER, additions);
+        addPeriod(earlier, reset, null, additions);
     }
 
     private void addPeriod(
             @Nullable Operation earlier,
             @Nullable Operation reset,
-            long untilNanos,
+            @Nullable Operation next,
             List<Operation> additions) {
         boolean known = earlier == null || reset == null || earlier.precedes(reset);
         periods.add(new Period(
                 reset,
-                untilNanos,
+                next,
                 known
                         ? List.of(
                                 new SumBound(1, reset, additions),
@@ -60,7 +66,13 @@ final class Counter implements DataType {
     }
 
     private Period period(Operation read) {
-        return periods.get(firstIndex(periods, one -> one.untilNanos > read.returnedNanos()));
+        int earliest = firstIndex(
+                periods,
+                one -> one.next == null || one.next.invokedNanos() >= read.returnedNanos());
+        return periods.subList(earliest, periods.size()).stream()
+                .filter(one -> one.next == null || read.precedes(one.next))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override
@@ -69,6 +81,12 @@ final class Counter implements DataType {
             return null;
         }
         Period period = period(read);
+        if (hasNoValue(read, period)) {
+            ObservedRead found = acknowledged.missedSince(period.reset, read);
+            if (found.missed() > 0) {
+                return found;
+            }
+        }
         for (SumBound bound : period.bounds) {
             ObservedRead found = bound.observe(read);
             if (found.missed() > 0) {
@@ -78,6 +96,11 @@ final class Counter implements DataType {
         return Accesses.isStart(period.reset) ? ObservedRead.of(read, List.of()) : null;
     }
 
+    /** Such a read lacks all additions, even if they cancel out. */
+    private static boolean hasNoValue(Operation read, Period period) {
+        return read.value().equals(Value.NIL) && !period.bounds.isEmpty();
+    }
+
     @Override
     public List<Operation> neverShown(
             Operation read, List<ObservedRead> later, Predicate<Operation> due) {
@@ -85,9 +108,10 @@ final class Counter implements DataType {
         for (int i = 0; i < later.size() && atMost > 0; i++) {
             atMost = Math.min(atMost, later.get(i).missed());
         }
-        return period(read).bounds.stream()
-                .flatMap(bound -> bound.lacked(read, due).stream())
-                .limit(atMost)
-                .toList();
+        Period period = period(read);
+        Stream<Operation> lacked = hasNoValue(read, period)
+                ? acknowledged.between(period.reset, read).stream().filter(due)
+                : period.bounds.stream().flatMap(bound -> bound.lacked(read, due).stream());
+        return lacked.limit(atMost).toList();
     }
 }

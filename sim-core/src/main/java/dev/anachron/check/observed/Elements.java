@@ -120,7 +120,7 @@ final class Elements implements DataType {
             return !item.isOpen;
         });
         // The items do not show whether a read missed a write of the whole object.
-        return missed.isEmpty() && !Accesses.isStart(resets.lastToEnd(read.returnedNanos()))
+        return missed.isEmpty() && !Accesses.isStart(resets.lastFor(read))
                 ? null
                 : ObservedRead.of(read, missed);
     }
@@ -129,9 +129,7 @@ final class Elements implements DataType {
     private boolean addMissed(Item item, Operation read, List<Operation> missed) {
         int before = missed.size();
         if (item.copies == 0 || (kind.appends() && item.copies < item.added.size())) {
-            Operation removal = Writes.lastToEnd(
-                    item.removed.lastToEnd(read.returnedNanos()),
-                    resets.lastToEnd(read.returnedNanos()));
+            Operation removal = Writes.lastToEnd(item.removed.lastFor(read), resets.lastFor(read));
             List<Operation> due = item.added.between(removal, read);
             due.sort(BY_ANSWER);
             missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
@@ -140,8 +138,7 @@ final class Elements implements DataType {
         boolean removable = item.removed.size() + resets.size() > 0
                 && !item.written
                 && !(read.value() instanceof Value.Text);
-        Operation addition =
-                item.copies > 0 && removable ? item.added.lastToEnd(read.returnedNanos()) : null;
+        Operation addition = item.copies > 0 && removable ? item.added.lastFor(read) : null;
         if (addition == null) {
             return missed.size() > before;
         }

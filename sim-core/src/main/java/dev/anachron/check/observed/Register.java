@@ -68,7 +68,7 @@ final class Register implements DataType {
         }
         return seen != null && writers.size() == 1 && !accesses.isInitial(value)
                 ? seen
-                : writers.lastToEnd(read.returnedNanos());
+                : writers.lastFor(read);
     }
 
     @Override
@@ -106,6 +106,6 @@ final class Register implements DataType {
 
     private @Nullable Operation lastWriter(Value value, Operation read) {
         Writes writers = byValue.get(value);
-        return writers == null ? null : writers.lastToEnd(read.returnedNanos());
+        return writers == null ? null : writers.lastFor(read);
     }
 }

@@ -95,8 +95,18 @@ final class SumBound {
 
     /** The most that the read can contain of the required changes. */
     private long shown(Operation read) {
-        int called = firstIndex(allowed, step -> step.change.invokedNanos() > read.returnedNanos());
-        return Math.max(0, sign * (Operations.number(read.value()) - start) - sum(allowed, called));
+        int called =
+                firstIndex(allowed, step -> step.change.invokedNanos() >= read.returnedNanos());
+        long other = sum(allowed, called);
+        for (;
+                called < allowed.size()
+                        && allowed.get(called).change.invokedNanos() == read.returnedNanos();
+                called++) {
+            other += read.precedes(allowed.get(called).change)
+                    ? 0
+                    : amount(allowed.get(called).change);
+        }
+        return Math.max(0, sign * (Operations.number(read.value()) - start) - other);
     }
 
     private static long sum(List<Step> steps, int count) {

@@ -28,8 +28,17 @@ public final class Writes {
 
     /** Of the changes that a read may show, the one that can have taken effect last. */
     public @Nullable Operation lastFor(Operation read) {
-        int begun = firstIndex(all, one -> read.precedes(one.change));
-        return begun == 0 ? null : all.get(begun - 1).lastToEnd;
+        int called = calledBy(read.returnedNanos());
+        if (called == 0 || !read.precedes(all.get(called - 1).lastToEnd)) {
+            return called == 0 ? null : all.get(called - 1).lastToEnd;
+        }
+        // The client's next request began in the instant of the answer, and is not in it.
+        int earlier = calledBy(read.returnedNanos() - 1);
+        Operation last = earlier == 0 ? null : all.get(earlier - 1).lastToEnd;
+        for (Entry one : all.subList(earlier, called)) {
+            last = read.precedes(one.change) ? last : lastToEnd(last, one.change);
+        }
+        return last;
     }
 
     int size() {
@@ -37,7 +46,7 @@ public final class Writes {
     }
 
     boolean hasCallDuring(Operation read) {
-        return calledBy(read.returnedNanos()) > calledBy(read.invokedNanos());
+        return calledBy(read.returnedNanos()) > calledBy(read.invokedNanos() - 1);
     }
 
     /** The number of changes that were called up to a moment. */
@@ -46,13 +55,6 @@ public final class Writes {
             return all.size();
         }
         return firstIndex(all, one -> one.change.invokedNanos() > nanos);
-    }
-
-    /** Of the changes that were called up to a moment, the one that can have taken effect last. */
-    @Nullable
-    Operation lastToEnd(long calledByNanos) {
-        int called = calledBy(calledByNanos);
-        return called == 0 ? null : all.get(called - 1).lastToEnd;
     }
 
     static @Nullable Operation lastToEnd(@Nullable Operation one, @Nullable Operation other) {

@@ -53,12 +53,6 @@ public final class Effect {
         return value != null && found(read.value()).equals(found(value));
     }
 
-    /** Whether two values of a counter are equal, where nil counts as 0. */
-    public static boolean sameSum(Value one, Value other) {
-        Value zero = Value.of(0);
-        return (one.equals(Value.NIL) ? zero : one).equals(other.equals(Value.NIL) ? zero : other);
-    }
-
     /**
      * The value that a conditional command must have found to take effect; null for all other
      * commands.

@@ -20,6 +20,9 @@ final class OwnAdditions {
 
     private long range;
 
+    /** Whether the counter certainly has a value. */
+    private boolean due;
+
     private OwnAdditions() {}
 
     /** Whether clients only add to the object, and every read has such a sum. If not, a search may still find one. */
@@ -40,7 +43,7 @@ final class OwnAdditions {
     private boolean explain(History object, NodeId client, List<Operation> smallestFirst) {
         for (Operation other : smallestFirst) {
             if (other.process() == Operation.BEFORE_ALL) {
-                least += Operations.delta(other);
+                require(other);
             } else if (!other.client().equals(client)) {
                 allow(other);
             }
@@ -51,13 +54,18 @@ final class OwnAdditions {
             }
             if (own.ok() && own.isRead() && !gives(own.value())) {
                 return false;
-            } else if (own.ok()) {
-                least += Operations.delta(own);
+            } else if (own.ok() && own.mayChange()) {
+                require(own);
             } else if (own.mayChange()) {
                 allow(own);
             }
         }
         return true;
+    }
+
+    private void require(Operation addition) {
+        least += Operations.delta(addition);
+        due = true;
     }
 
     /** Leaves out an addition that is so large that it would leave a gap between the sums. */
@@ -71,7 +79,7 @@ final class OwnAdditions {
 
     private boolean gives(Value answer) {
         long sum = Operations.number(answer);
-        return (answer instanceof Value.Int || answer.equals(Value.NIL))
+        return (answer instanceof Value.Int || (!due && answer.equals(Value.NIL)))
                 && least <= sum
                 && sum <= least + range;
     }

@@ -2,7 +2,6 @@ package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.ObjectKind;
 import dev.anachron.check.SingleCopy;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -85,13 +84,8 @@ final class ValueContents implements Contents {
     private @Nullable Value step(Value before, int i) {
         Operation o = on.operation(i);
         if (goal.judges(i)) {
-            boolean sameSum = goal.ofGuarantee()
-                    && o.isRead()
-                    && on.kind(on.object(i)) instanceof ObjectKind.Counter
-                    && Effect.sameSum(before, o.value());
-            return sameSum
-                    ? before
-                    : SingleCopy.step(before, o.command(), o.ok() ? o.value() : null);
+            return SingleCopy.step(
+                    on.kind(on.object(i)), before, o.command(), o.ok() ? o.value() : null);
         }
         Command command = o.command();
         if (!command.conditional()) {

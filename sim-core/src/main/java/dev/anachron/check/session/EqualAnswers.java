@@ -63,13 +63,13 @@ final class EqualAnswers {
      * @param own the client's changes of the object so far
      */
     boolean shownBy(Operation read, Version seen, Operation known, List<Operation> own) {
-        boolean counter = kind instanceof ObjectKind.Counter;
-        if (Effect.remains(known, read)
-                || (counter && known.isRead() && Effect.sameSum(known.value(), read.value()))) {
-            return true;
+        if (known.isRead()) {
+            return kind.shows(known.value(), read.value());
         }
-        return !known.isRead()
-                && (counter ? cancelOut(read, seen, known) : hasItems(read, seen, known, own));
+        return Effect.remains(known, read)
+                || (kind instanceof ObjectKind.Counter
+                        ? cancelOut(read, seen, known)
+                        : hasItems(read, seen, known, own));
     }
 
     private boolean cancelOut(Operation read, Version seen, Operation known) {
@@ -77,7 +77,7 @@ final class EqualAnswers {
         NavigableMap<Version, Operation> again = additions.get(then == null ? 0 : then.getValue());
         Map.Entry<Version, Operation> next =
                 again == null ? null : again.ceilingEntry(order.seen(known));
-        return next != null && !read.precedes(next.getValue());
+        return next != null && !read.precedes(next.getValue()) && !read.value().equals(Value.NIL);
     }
 
     /** Whether each item that the client changed after the read's version is as the client left it. */

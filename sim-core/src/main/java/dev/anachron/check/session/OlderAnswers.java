@@ -3,6 +3,7 @@ package dev.anachron.check.session;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.base.Version;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.observed.Writes;
@@ -50,7 +51,7 @@ final class OlderAnswers {
         @Nullable
         Operation newest;
 
-        /** The first change that can have left this value. */
+        /** The first change that can have left this value; of a counter, the last read that showed an addition. */
         @Nullable
         Operation source;
 
@@ -151,6 +152,11 @@ final class OlderAnswers {
     }
 
     private @Nullable Operation greaterSum(Sight sight, Operation read) {
+        if (read.value().equals(Value.NIL)) {
+            return of(giving, Value.NIL).lastFor(read) == null ? sight.source : null;
+        } else if (Operations.sum(read) != 0 || !read.version().equals(Version.NONE)) {
+            sight.source = read;
+        }
         if (read.value() instanceof Value.Siblings || clearing.lastFor(read) != null) {
             return null;
         } else if (sight.newest != null && Operations.sum(read) < Operations.sum(sight.newest)) {

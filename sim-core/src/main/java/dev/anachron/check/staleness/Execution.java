@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.Operation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +13,26 @@ import org.jspecify.annotations.Nullable;
  * A change that the store has executed. A read may show it from its call on, and must show it after its commit.
  *
  * @param commit at {@link SimTime#NEVER} if no read must show it
- * @param beganNanos when its client asked for it
+ * @param call null if the history has no such request
+ * @param executedNanos when a node first executed it
  * @param rank its place among the changes of its object
  */
-record Execution(Commit commit, long beganNanos, int rank) {
+record Execution(Commit commit, @Nullable Operation call, long executedNanos, int rank) {
+    long beganNanos() {
+        return call == null ? executedNanos : call.invokedNanos();
+    }
+
+    /** A request that leaves in the instant of an answer can be in that answer only if its way took no time. */
+    boolean mayBeShownBy(Operation read) {
+        return call == null || beganNanos() != read.returnedNanos()
+                ? beganNanos() <= read.returnedNanos()
+                : call.id() < read.id() || (executedNanos == beganNanos() && !read.precedes(call));
+    }
+
+    Execution ranked(int newRank) {
+        return new Execution(commit, call, executedNanos, newRank);
+    }
+
     Command command() {
         return commit.command();
     }

@@ -22,31 +22,41 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts the changes of one object into the store's order, and finds the call behind each. */
 final class ExecutionOrder {
-    private record Call(NodeId client, long beganNanos, Command command) {}
+    private record Call(NodeId client, long beganNanos, Command command) {
+        static Call of(WriteOrder.Write write) {
+            return new Call(write.what().client(), write.beganNanos(), write.command());
+        }
+    }
 
     private ExecutionOrder() {}
 
-    /** Without a leader, a retry may replace its first execution, so a read must show an addition only once. */
-    static List<Execution> withoutLeader(List<WriteOrder.Write> writes, WriteOrder order) {
-        List<WriteOrder.Write> sorted = new ArrayList<>(writes);
-        sorted.sort(Comparator.comparingLong(WriteOrder.Write::committedNanos));
-        Set<Call> calls = new LinkedHashSet<>();
-        Set<Version> repeated = new LinkedHashSet<>();
-        for (WriteOrder.Write write : sorted) {
-            Command command = write.command();
-            if ((command instanceof Command.Add || command instanceof Command.Append)
-                    && !calls.add(new Call(write.what().client(), write.beganNanos(), command))) {
-                repeated.add(write.version());
-            }
-        }
-        sorted.sort((one, other) -> order.compare(one.version(), other.version()));
+    /**
+     * Without a leader, a retry may replace its first execution, so a read must show an addition only once.
+     *
+     * @param writes from the oldest to the newest
+     */
+    static List<Execution> withoutLeader(List<WriteOrder.Write> writes, History object) {
+        Map<Call, Operation> calls = new LinkedHashMap<>();
+        object.operations()
+                .forEach(one -> calls.putIfAbsent(
+                        new Call(one.client(), one.invokedNanos(), one.command()), one));
+        Map<Call, WriteOrder.Write> firsts = new LinkedHashMap<>();
+        writes.forEach(write -> firsts.merge(
+                Call.of(write),
+                write,
+                (one, other) -> other.committedNanos() < one.committedNanos() ? other : one));
         List<Execution> all = new ArrayList<>();
-        for (WriteOrder.Write write : sorted) {
-            long atNanos =
-                    repeated.contains(write.version()) ? SimTime.NEVER : write.committedNanos();
+        for (WriteOrder.Write write : writes) {
+            Command command = write.command();
+            boolean repeated = (command instanceof Command.Add || command instanceof Command.Append)
+                    && !write.equals(firsts.get(Call.of(write)));
             all.add(new Execution(
-                    new Commit(write.version(), atNanos, write.command()),
-                    write.beganNanos(),
+                    new Commit(
+                            write.version(),
+                            repeated ? SimTime.NEVER : write.committedNanos(),
+                            command),
+                    calls.get(Call.of(write)),
+                    write.began().atNanos(),
                     all.size()));
         }
         return all;
@@ -81,7 +91,8 @@ final class ExecutionOrder {
             }
             all.add(new Execution(
                     binding ? commit : new Commit(commit.entry(), SimTime.NEVER, commit.command()),
-                    call == null ? commit.atNanos() : call.invokedNanos(),
+                    call,
+                    commit.atNanos(),
                     all.size()));
         }
         return all;

@@ -51,11 +51,24 @@ final class Executions {
         return all.isEmpty();
     }
 
-    /** The last one that had begun by a moment; null if none had. */
+    /** The last one that a read may show; null for none. */
     @Nullable
-    Execution lastBegunBy(long nanos) {
-        int begun = BinarySearch.first(0, all.size(), place -> firstCallNanos[place] > nanos);
-        return begun == 0 ? null : all.get(begun - 1);
+    Execution lastFor(Operation read) {
+        for (int place = begunBy(read.returnedNanos()) - 1; place >= 0; place--) {
+            if (all.get(place).mayBeShownBy(read)) {
+                return all.get(place);
+            }
+        }
+        return null;
+    }
+
+    boolean hasCallDuring(Operation read) {
+        return begunBy(read.returnedNanos()) > begunBy(read.invokedNanos() - 1);
+    }
+
+    /** The number of changes up to the last one that had begun by a moment. */
+    private int begunBy(long nanos) {
+        return BinarySearch.first(0, all.size(), place -> firstCallNanos[place] > nanos);
     }
 
     /** Those after a change that were committed before a read began. Null is the start. */

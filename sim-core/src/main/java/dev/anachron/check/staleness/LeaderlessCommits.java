@@ -8,6 +8,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -36,7 +37,16 @@ final class LeaderlessCommits extends CommitTimes {
                         .add(write);
             }
         }
-        writes.forEach((key, own) -> byKey.put(key, new NoLeader(part.kind(key), own, order)));
+        for (History object : part.byObject()) {
+            String key = object.operations().get(0).command().key();
+            List<WriteOrder.Write> own = writes.getOrDefault(key, List.of());
+            if (own.stream().anyMatch(write -> write.what().past() != null)) {
+                byKey.put(key, new KeptSiblings(part.kind(key), own, order, object));
+            } else if (!own.isEmpty()) {
+                own.sort((one, other) -> order.compare(one.version(), other.version()));
+                byKey.put(key, new NoLeader(part.kind(key), own, order, object));
+            }
+        }
         if (!part.timeline().stops().isEmpty()) {
             for (Noted noted : part.trace().events().noted(Fact.Written.class)) {
                 WriteOrder.Write first = order.find(((Fact.Written) noted.fact()).version());

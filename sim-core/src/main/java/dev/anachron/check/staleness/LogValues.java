@@ -8,55 +8,56 @@ import dev.anachron.check.order.Effect;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The values of an object along one log. A read misses the committed changes after the last place that has its value. */
 final class LogValues implements ObjectCommits.Comparison {
+    private final ObjectKind kind;
+
     /** The entries that changed the value. */
     private final List<Commit> changes = new ArrayList<>();
 
     /** By value, the entries that left it, ranked by their places in {@link #changes}. */
-    private final Map<Value, Executions> places = new LinkedHashMap<>();
-
-    private final boolean counts;
+    private final Map<Value, Executions> places;
 
     /** For a value that the log never had. */
     private final ObjectCommits.Comparison otherwise;
 
     LogValues(ObjectKind kind, List<Execution> log, ObjectCommits.Comparison otherwise) {
+        this.kind = kind;
         this.otherwise = otherwise;
-        counts = kind instanceof ObjectKind.Counter;
-        Map<Value, List<Execution>> byValue = new LinkedHashMap<>();
+        List<Value> values = new ArrayList<>();
+        List<Execution> changing = new ArrayList<>();
         Value held = Value.NIL;
         for (Execution entry : log) {
-            Value before = shown(held);
+            Value before = Effect.found(held);
             held = entry.command().appliedTo(held);
-            if (!shown(held).equals(before)) {
-                byValue.computeIfAbsent(shown(held), unused -> new ArrayList<>())
-                        .add(new Execution(entry.commit(), entry.beganNanos(), changes.size()));
+            if (!Effect.found(held).equals(before)) {
+                values.add(Effect.found(held));
+                changing.add(entry.ranked(changes.size()));
                 changes.add(entry.commit());
             }
         }
-        byValue.forEach((value, entries) -> places.put(value, new Executions(entries)));
-    }
-
-    /** A missing counter is 0. */
-    private Value shown(Value value) {
-        return counts && value.equals(Value.of(0)) ? Value.NIL : Effect.found(value);
+        places = Executions.by(entry -> values.get(entry.rank()), changing);
     }
 
     @Override
     public Missed by(Operation read) {
-        Value value = shown(read.value());
-        Execution place =
-                places.getOrDefault(value, Executions.NONE).lastBegunBy(read.returnedNanos());
-        if (place == null && !value.equals(Value.NIL)) {
+        boolean empty = kind.shows(Value.NIL, read.value());
+        Execution place = Executions.later(
+                lastWith(Effect.found(read.value()), read),
+                empty ? lastWith(Value.NIL, read) : null);
+        if (place == null && !empty) {
             return otherwise.by(read);
         }
         int from = place == null ? 0 : place.rank() + 1;
         int due = firstIndex(changes, commit -> commit.atNanos() >= read.invokedNanos());
         return Missed.inOrder(changes.subList(Math.min(from, due), due));
+    }
+
+    private @Nullable Execution lastWith(Value value, Operation read) {
+        return places.getOrDefault(value, Executions.NONE).lastFor(read);
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.check.staleness;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.BinarySearch;
+import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
 import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
@@ -30,6 +31,9 @@ final class MissedAdditions {
     private final Sums committed;
     private final Sums neverCommitted;
 
+    /** A counter without a value lacks even the additions of 0. */
+    private final Sums withZeros;
+
     /** Additions in the order of a moment of theirs, with their running sums. */
     private static final class Sums {
         final List<Execution> additions;
@@ -50,6 +54,16 @@ final class MissedAdditions {
         int countBefore(long nanos) {
             return firstIndex(additions, one -> moment.applyAsLong(one) >= nanos);
         }
+
+        /** Those of the instant in which a read ended that it may show. */
+        Stream<Execution> lastInstant(Operation read) {
+            return additions
+                    .subList(
+                            countBefore(read.returnedNanos()),
+                            countBefore(read.returnedNanos() + 1))
+                    .stream()
+                    .filter(one -> one.mayBeShownBy(read));
+        }
     }
 
     /** The additions, or the subtractions, by their amounts. */
@@ -69,14 +83,20 @@ final class MissedAdditions {
             largest = own.stream().mapToLong(one -> sign * delta(one)).max().orElse(1);
         }
 
-        int begunCount(Operation read) {
-            return begun.countBefore(read.returnedNanos() + 1);
+        /** The sum of those that a read may show. */
+        long begunSum(Operation read) {
+            return begun.sums[begun.countBefore(read.returnedNanos())]
+                    + begun.lastInstant(read).mapToLong(MissedAdditions::delta).sum();
+        }
+
+        long begunCount(Operation read) {
+            return begun.countBefore(read.returnedNanos())
+                    + begun.lastInstant(read).count();
         }
 
         /** What a read lacks even if it shows all that has begun in the other direction. */
         Missed missed(Operation read, Direction other) {
-            long shown = Math.max(
-                    0, sign * (Operations.sum(read) - other.begun.sums[other.begunCount(read)]));
+            long shown = Math.max(0, sign * (Operations.sum(read) - other.begunSum(read)));
             int due = committed.countBefore(read.invokedNanos());
             long lacking = sign * committed.sums[due] - shown;
             if (lacking <= 0) {
@@ -95,6 +115,8 @@ final class MissedAdditions {
         down = new Direction(-1, all);
         committed =
                 new Sums(all.stream().filter(Execution::isCommitted), Execution::committedNanos);
+        withZeros = new Sums(
+                changes.stream().filter(Execution::isCommitted), Execution::committedNanos);
         neverCommitted =
                 new Sums(all.stream().filter(one -> !one.isCommitted()), Execution::beganNanos);
     }
@@ -104,6 +126,10 @@ final class MissedAdditions {
     }
 
     Missed by(Operation read) {
+        if (read.value().equals(Value.NIL)) {
+            return Missed.inOrder(
+                    withZeros.commits.subList(0, withZeros.countBefore(read.invokedNanos())));
+        }
         Missed missed = up.missed(read, down);
         missed = missed.count() > 0 ? missed : down.missed(read, up);
         return missed.count() > 0 ? missed : withinBounds(read);
@@ -112,15 +138,16 @@ final class MissedAdditions {
     /** If 5 is committed and 10 is under way, a sum of 10 lies between the possible ones, but lacks the 5. */
     private Missed withinBounds(Operation read) {
         int due = committed.countBefore(read.invokedNanos());
-        int undecided = up.begunCount(read) + down.begunCount(read) - due;
+        long undecided = up.begunCount(read) + down.begunCount(read) - due;
         long sum = Operations.sum(read);
         if (sum == committed.sums[due] || undecided > MOST_UNDECIDED) {
             return Missed.NOTHING;
         }
         List<Execution> optional = new ArrayList<>(neverCommitted.additions.subList(
                 0, neverCommitted.countBefore(read.returnedNanos() + 1)));
+        optional.removeIf(one -> !one.mayBeShownBy(read));
         for (int i = due; optional.size() < undecided; i++) {
-            if (committed.additions.get(i).beganNanos() <= read.returnedNanos()) {
+            if (committed.additions.get(i).mayBeShownBy(read)) {
                 optional.add(committed.additions.get(i));
             }
         }

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -98,10 +97,11 @@ final class MissedItems implements ObjectCommits.Comparison {
         open.removeIf(item -> {
             List<Execution> own = missed(item, read);
             missed.addAll(own);
+            // A change that began meanwhile may not excuse the next read, which can end sooner.
             item.isOpen = !own.isEmpty()
-                    || beginsDuring(item.added, read)
-                    || beginsDuring(item.removed, read)
-                    || beginsDuring(deletions, read);
+                    || item.added.hasCallDuring(read)
+                    || item.removed.hasCallDuring(read)
+                    || deletions.hasCallDuring(read);
             return !item.isOpen;
         });
         missed.addAll(missedDeletionsOfText(read));
@@ -130,25 +130,15 @@ final class MissedItems implements ObjectCommits.Comparison {
         }
     }
 
-    /** Such a change may not excuse the next read, which can end sooner. */
-    private static boolean beginsDuring(Executions changes, Operation read) {
-        return !Objects.equals(
-                changes.lastBegunBy(read.invokedNanos()),
-                changes.lastBegunBy(read.returnedNanos()));
-    }
-
     private List<Execution> missed(Item item, Operation read) {
         List<Execution> missed = new ArrayList<>();
-        Execution addition = item.added.lastBegunBy(read.returnedNanos());
+        Execution addition = item.added.lastFor(read);
         if (addition == null) {
             return missed;
         }
         if (item.copies == 0 || order.kind.appends()) {
             List<Execution> due = item.added.between(
-                    Executions.later(
-                            item.removed.lastBegunBy(read.returnedNanos()),
-                            deletions.lastBegunBy(read.returnedNanos())),
-                    read);
+                    Executions.later(item.removed.lastFor(read), deletions.lastFor(read)), read);
             due.sort(Comparator.comparingLong(Execution::committedNanos));
             missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
         }
@@ -174,8 +164,7 @@ final class MissedItems implements ObjectCommits.Comparison {
                     end > 0 && end <= text.length();
                     end = shown.nextWordLength(end)) {
                 Item item = items.get(new Value.Text(text.substring(0, end)));
-                first = Executions.later(
-                        first, item == null ? null : item.added.lastBegunBy(read.returnedNanos()));
+                first = Executions.later(first, item == null ? null : item.added.lastFor(read));
             }
             missed.addAll(first == null ? List.of() : removalsAfter(first, deletions, read));
         }
@@ -184,8 +173,7 @@ final class MissedItems implements ObjectCommits.Comparison {
 
     private List<Execution> removalsAfter(Execution addition, Executions removals, Operation read) {
         List<Execution> after = removals.between(addition, read);
-        after.removeIf(
-                removal -> order.outlasts(addition.committedNanos(), removal.commit(), read));
+        after.removeIf(removal -> order.outlasts(addition.commit(), removal.commit(), read));
         return after;
     }
 }

@@ -9,6 +9,7 @@ import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The changes of one object in a store without a leader, in the order of their commits. */
-final class NoLeader extends ObjectCommits {
+sealed class NoLeader extends ObjectCommits permits KeptSiblings {
     private static final int FEW = 8;
 
     private final WriteOrder order;
@@ -34,20 +35,24 @@ final class NoLeader extends ObjectCommits {
     /** For each place, the first call of a deletion from there on. */
     private final List<Long> firstDeletionNanos = new ArrayList<>();
 
-    NoLeader(ObjectKind kind, List<WriteOrder.Write> writes, WriteOrder order) {
+    /** @param writes from the oldest to the newest, also those that were not committed */
+    NoLeader(ObjectKind kind, List<WriteOrder.Write> writes, WriteOrder order, History object) {
         super(
                 kind,
                 writes.stream()
                         .filter(write -> write.committedNanos() != SimTime.NEVER)
                         .sorted(Comparator.comparingLong(WriteOrder.Write::committedNanos))
-                        .map(write -> new Commit(
-                                write.version(), write.committedNanos(), write.command()))
+                        .map(NoLeader::commit)
                         .toList(),
-                () -> ExecutionOrder.withoutLeader(writes, order));
+                () -> ExecutionOrder.withoutLeader(writes, object));
         this.order = order;
     }
 
-    private WriteOrder.Write write(Commit commit) {
+    static Commit commit(WriteOrder.Write write) {
+        return new Commit(write.version(), write.committedNanos(), write.command());
+    }
+
+    final WriteOrder.Write write(Commit commit) {
         return Objects.requireNonNull(order.find(commit.entry()));
     }
 
@@ -63,8 +68,8 @@ final class NoLeader extends ObjectCommits {
 
     /** The store's merge decides, even if the removal has the greater version. */
     @Override
-    boolean outlasts(long committedNanos, Commit removal, Operation read) {
-        return committedNanos >= write(removal).beganNanos()
+    boolean outlasts(Commit change, Commit removal, Operation read) {
+        return write(change).committedNanos() >= write(removal).beganNanos()
                 && removal.entry().compareTo(read.version()) <= 0;
     }
 
@@ -77,8 +82,7 @@ final class NoLeader extends ObjectCommits {
         }
         Execution newest = null;
         for (Value sibling : Value.siblings(read.value())) {
-            newest = Executions.later(
-                    newest, writesOf(Effect.found(sibling)).lastBegunBy(read.returnedNanos()));
+            newest = Executions.later(newest, writesOf(Effect.found(sibling)).lastFor(read));
         }
         if (newest != null) {
             return newest.commit().entry();
@@ -123,7 +127,7 @@ final class NoLeader extends ObjectCommits {
             if (order.precedes(version, commit.entry())
                     && (seen == null
                             || !deletes(commit)
-                            || !outlasts(seen.committedNanos(), commit, read))) {
+                            || !outlasts(commit(seen), commit, read))) {
                 overlapping.add(commit);
             }
         }
@@ -133,7 +137,7 @@ final class NoLeader extends ObjectCommits {
                 : Missed.together(List.of(first, Missed.inOrder(commits.subList(allFrom, to))));
     }
 
-    private static boolean deletes(Commit commit) {
+    static boolean deletes(Commit commit) {
         return Value.NIL.equals(Effect.of(commit.command()));
     }
 
@@ -163,7 +167,7 @@ final class NoLeader extends ObjectCommits {
                         nanos -> nanos > committedNanos || nanos == SimTime.NEVER));
     }
 
-    private Executions writesOf(Value value) {
+    final Executions writesOf(Value value) {
         if (writesByValue.isEmpty()) {
             writesByValue.putAll(Executions.by(one -> left(one.commit()), executions.get()));
         }

@@ -58,7 +58,7 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
     }
 
     /** If a missed write left the value of a read, the read counts as one of that write, since no client can tell the difference. */
-    private Missed byVersion(Operation read) {
+    Missed byVersion(Operation read) {
         Version source = source(read);
         Missed all = after(source, read);
         if (all.count() > 0 && mayHaveEqualValue(source, Effect.found(read.value()))) {
@@ -90,7 +90,7 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
     }
 
     /** Whether the store has merged a change with a removal that overlapped it, and kept the change. */
-    boolean outlasts(long committedNanos, Commit removal, Operation read) {
+    boolean outlasts(Commit change, Commit removal, Operation read) {
         return false;
     }
 

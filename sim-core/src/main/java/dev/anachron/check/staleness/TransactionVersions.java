@@ -78,7 +78,8 @@ final class TransactionVersions {
                     new Version(0, action.version()),
                     transaction.returnedNanos(),
                     new Command.Write(action.key(), action.value()));
-            writes.add(new Execution(commit, transaction.invokedNanos(), (int) action.version()));
+            writes.add(new Execution(
+                    commit, transaction, transaction.returnedNanos(), (int) action.version()));
         } else if (!action.kind().writes() && !(action.value() instanceof Value.Listing)) {
             reads.merge(
                     new Read(transaction.id(), new Assignment(action.key(), action.value())),
@@ -98,10 +99,10 @@ final class TransactionVersions {
         Execution own = new Execution(
                 new Commit(
                         new Version(0, action.version()), writer.returnedNanos(), read.command()),
-                writer.invokedNanos(),
+                writer,
+                writer.returnedNanos(),
                 (int) action.version());
-        Execution equal =
-                byValue.getOrDefault(seen, Executions.NONE).lastBegunBy(read.returnedNanos());
+        Execution equal = byValue.getOrDefault(seen, Executions.NONE).lastFor(read);
         Execution source = equal != null && equal.rank() > own.rank() ? equal : own;
         // A store that has lost writes gives their versions again, so real time comes first.
         return Missed.of(

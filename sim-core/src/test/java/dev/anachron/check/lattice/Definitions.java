@@ -2,7 +2,9 @@ package dev.anachron.check.lattice;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.SingleCopy;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 
@@ -593,7 +595,12 @@ final class Definitions {
                         ? all.get(earlier).command().appliedTo(held)
                         : held;
             }
-            return SingleCopy.step(held, o.command(), o.ok() ? o.value() : null) != null;
+            return SingleCopy.step(
+                            Dossier.of(new History(all)).kind(o),
+                            held,
+                            o.command(),
+                            o.ok() ? o.value() : null)
+                    != null;
         }
         return source[asking] == NOBODY || source[asking] == held(row, asking);
     }

@@ -1,6 +1,7 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.SingleCopy;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -29,7 +30,7 @@ public final class EveryOrder {
         }
         for (int i = 0; i < operations.size(); i++) {
             if ((left & 1 << i) != 0 && mayComeNext(operations, i, left & binding)) {
-                Value after = step(state, operations.get(i));
+                Value after = step(ObjectKind.of(operations), state, operations.get(i));
                 if (after != null && fits(after, operations, left & ~(1 << i), binding)) {
                     return true;
                 }
@@ -48,7 +49,7 @@ public final class EveryOrder {
         return true;
     }
 
-    private static @Nullable Value step(Value state, Operation o) {
-        return SingleCopy.step(state, o.command(), o.ok() ? o.value() : null);
+    private static @Nullable Value step(ObjectKind kind, Value state, Operation o) {
+        return SingleCopy.step(kind, state, o.command(), o.ok() ? o.value() : null);
     }
 }

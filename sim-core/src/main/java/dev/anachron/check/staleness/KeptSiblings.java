@@ -1,0 +1,117 @@
+package dev.anachron.check.staleness;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.BinarySearch;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.VersionVector;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.check.order.Effect;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The changes of one object in a store that keeps concurrent writes side by side. A read lacks each committed write that it
+ * neither shows nor has replaced. The numbers of versions play no part, since they may come from clocks.
+ */
+final class KeptSiblings extends NoLeader {
+    /** For each place of the commits, the first call from there on. */
+    private final long[] firstCallNanos;
+
+    /** In the order in which they were made, also those that were not committed. */
+    private final List<WriteOrder.Write> deletions;
+
+    /** @param writes in the order in which they were made */
+    KeptSiblings(ObjectKind kind, List<WriteOrder.Write> writes, WriteOrder order, History object) {
+        super(kind, writes, order, object);
+        deletions = writes.stream().filter(write -> deletes(commit(write))).toList();
+        firstCallNanos = new long[commits.size() + 1];
+        firstCallNanos[commits.size()] = SimTime.NEVER;
+        for (int i = commits.size() - 1; i >= 0; i--) {
+            firstCallNanos[i] =
+                    Math.min(firstCallNanos[i + 1], write(commits.get(i)).beganNanos());
+        }
+    }
+
+    @Override
+    boolean outlasts(Commit change, Commit removal, Operation read) {
+        return !replaces(write(removal), write(change));
+    }
+
+    /** Real time decides first. Of two overlapping writes, one replaces the other if it knew it, or is its client's next. */
+    private static boolean replaces(WriteOrder.Write newer, WriteOrder.Write older) {
+        VersionVector past = newer.what().past();
+        boolean knew = (past != null && past.covers(older.version()))
+                || (newer.what().client().equals(older.what().client())
+                        && older.beganNanos() <= newer.beganNanos());
+        return older.committedNanos() < newer.beganNanos()
+                || (knew && older.beganNanos() <= newer.committedNanos());
+    }
+
+    @Override
+    Missed byVersion(Operation read) {
+        List<Value> values =
+                Value.siblings(read.value()).stream().map(Effect::found).toList();
+        List<WriteOrder.Write> shown = new ArrayList<>();
+        long calledNanos = 0;
+        long endedNanos = -1;
+        for (Value value : values) {
+            Execution source = writesOf(value).lastFor(read);
+            if (source != null) {
+                WriteOrder.Write write = write(source.commit());
+                shown.add(write);
+                calledNanos = Math.max(calledNanos, write.beganNanos());
+                // Only a deletion can hide behind a write that was never committed.
+                endedNanos = Math.max(
+                        endedNanos,
+                        source.isCommitted() || !deletions.isEmpty()
+                                ? write.committedNanos()
+                                : source.executedNanos());
+            } else if (!value.equals(Value.NIL)) {
+                return super.byVersion(read);
+            }
+        }
+        int from = committedBefore(calledNanos);
+        int to = Math.max(from, committedBefore(read.invokedNanos()));
+        int allFrom = firstCalledAfter(endedNanos, from, to);
+        List<Commit> overlapping = new ArrayList<>(commits.subList(from, allFrom));
+        overlapping.stream()
+                .filter(one -> values.contains(left(one)))
+                .forEach(one -> shown.add(write(one)));
+        overlapping.removeIf(one -> isReplaced(write(one), shown, read));
+        return Missed.together(
+                List.of(Missed.inOrder(overlapping), Missed.inOrder(commits.subList(allFrom, to))));
+    }
+
+    private int committedBefore(long nanos) {
+        return firstIndex(commits, commit -> commit.atNanos() >= nanos);
+    }
+
+    private int firstCalledAfter(long nanos, int from, int to) {
+        return BinarySearch.first(from, to, place -> firstCallNanos[place] > nanos);
+    }
+
+    /** Beside other siblings a deletion has no value, so a read may have one that replaces none of them. */
+    private boolean isReplaced(
+            WriteOrder.Write write, List<WriteOrder.Write> shown, Operation read) {
+        if (shown.stream().anyMatch(sibling -> replaces(sibling, write))) {
+            return true;
+        }
+        long madeNanos = write.began().atNanos();
+        return deletions
+                .subList(
+                        firstIndex(deletions, one -> one.began().atNanos() >= madeNanos),
+                        firstIndex(
+                                deletions,
+                                one -> one.began().atNanos()
+                                        > Math.max(madeNanos, read.returnedNanos())))
+                .stream()
+                .anyMatch(hidden -> replaces(hidden, write)
+                        && shown.stream().noneMatch(sibling -> replaces(hidden, sibling)));
+    }
+}
