@@ -1,5 +1,8 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.check.Dossier;
+import dev.anachron.check.ObjectKind;
+import dev.anachron.base.Value;
 import dev.anachron.base.Command;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.history.History;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Intervals are closed: a call at the same instant as another's return is concurrent with it.
  */
 final class Zones {
-    static final Question<Zones> QUESTION = run -> of(run.history());
+    static final Question<Zones> QUESTION = run -> of(run.history()).leavingCounters(run);
 
     private final SortedMap<String, Register> registers = new TreeMap<>();
     private final Map<String, Register> byKey = new LinkedHashMap<>();
@@ -122,6 +125,19 @@ final class Zones {
         zones.byKey.values().forEach(walk::through);
         zones.registers.putAll(zones.byKey);
         return zones;
+    }
+
+    /** Before its first addition a counter looks like a register, but a read of 0 then needs no write. */
+    private Zones leavingCounters(Dossier run) {
+        for (Register one : registers.values()) {
+            if (one.clash != null
+                    && one.clash.stuck().value().equals(Value.of(0))
+                    && run.kind(one.key) instanceof ObjectKind.Counter) {
+                one.clash = null;
+                one.leave();
+            }
+        }
+        return this;
     }
 
     /** Every object of the history, in order of name. */

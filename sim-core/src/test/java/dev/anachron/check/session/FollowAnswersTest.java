@@ -58,11 +58,11 @@ class FollowAnswersTest {
             read-your-writes | b insert x=1 v1@1; a insert x=1 v2@1; a read x → {1} v1@1                                  | b insert x=2 v1@1; a insert x=1 v2@1; a read x → {2} v1@1
             read-your-writes | b insert x=1 v1@1; a insert x=2 v2@1; a insert x=1 v3@1; a read x → {1,2} v2@1             | b insert x=1 v1@1; a insert x=2 v2@1; a insert x=1 v3@1; a read x → {1} v1@1
             read-your-writes | a insert x=1 v1@1; a remove x=1 v2@1; a read x → nil                                       | a insert x=1 v1@1; a remove x=1 v2@1; a read x → {1} v1@1
-            read-your-writes | a add x=2 v1@1; a add x=-2 v2@1; a read x → nil                                            | a add x=2 v1@1; a add x=-1 v2@1; a read x → nil
-            read-your-writes | a add x=2 v1@1; b add x=-2 v2@1; a read x → nil                                            | a add x=2 v1@1; a read x → nil; a add x=-2 v2@1
+            read-your-writes | b add x=1 v1@1; a add x=2 v2@1; a add x=-2 v3@1; a read x → 1 v1@1                         | a add x=2 v1@1; a add x=-2 v2@1; a read x → nil
+            read-your-writes | b add x=1 v1@1; a add x=2 v2@1; b add x=-2 v3@1; a read x → 1 v1@1                         | b add x=1 v1@1; a add x=2 v2@1; a read x → 1 v1@1; a add x=-2 v3@1
             read-your-writes | a write x=1 v1@1; a write x=1 v2@1; b write x=2 v3@1; a read x → 2 v3@1; a read x → 1 v1@1 | a write x=1 v1@1; a write x=3 v2@1; b write x=2 v3@1; a read x → 2 v3@1; a read x → 1 v1@1
             monotonic-reads  | b insert x=1 v1@1; b remove x=1 v2@1; a read x → {} v2@1; a read x → nil                   | b insert x=1 v1@1; b remove x=2 v2@1; a read x → {1} v2@1; a read x → nil
-            monotonic-reads  | b add x=1 v1@1; b add x=-1 v2@1; a read x → 0 v2@1; a read x → nil                         | b write x=1 v1@1; b write x=0 v2@1; a read x → 0 v2@1; a read x → nil
+            monotonic-reads  | b add x=0 v1@1; b add x=1 v2@1; b add x=-1 v3@1; a read x → 0 v3@1; a read x → 0 v1@1      | b add x=1 v1@1; b add x=-1 v2@1; a read x → 0 v2@1; a read x → nil
             monotonic-reads  | a write x=1 v1@1; a write x=2 v2@1; a write x=1 v3@1; a read x → 1 v1@1; a read x → 2 v2@1 | a write x=1 v1@1; a write x=2 v2@1; a write x=1 v3@1; a read x → 1 v3@1; a read x → 2 v2@1
             monotonic-reads  | b write x=1 v1@1; b write x=2 v2@1; a cas x=1/3 → false v2@1; a read x → 1 v1@1            | b write x=1 v1@1; b write x=2 v2@1; a read x → 2 v2@1; a read x → 1 v1@1
             """)

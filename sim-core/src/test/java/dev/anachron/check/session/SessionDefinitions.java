@@ -54,11 +54,14 @@ final class SessionDefinitions {
 
     private boolean explains(List<Operation> sequence, Operation read) {
         return sequence.stream().noneMatch(change -> earlier(read, change))
-                && plain(after(sequence)).equals(plain(read.value()));
+                && shows(after(sequence), read.value());
     }
 
-    private Value plain(Value value) {
-        return Value.isEmpty(value) || (counter && value.equals(Value.of(0))) ? Value.NIL : value;
+    /** A counter without additions may be read as 0, but one with additions never as nil. */
+    private boolean shows(Value held, Value answer) {
+        return held.equals(answer)
+                || (Value.isEmpty(held)
+                        && (Value.isEmpty(answer) || (counter && answer.equals(Value.of(0)))));
     }
 
     /** Whether each change comes after the earlier ones of its client. */

@@ -1,0 +1,57 @@
+package dev.anachron.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lost.NothingLost;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.History;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ObjectKindTest {
+    private static History history(String lines) {
+        return HistoryText.parse(lines.replace("; ", "\n"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a read x → nil [0,1]                          | Register[]
+        a write x=1 [0,1]; a add x=1 [2,3] fail       | Register[]
+        a add x=1 [0,1] info                          | Counter[resets=NONE, grows=true]
+        a add x=1 [0,1]; a add x=-1 [2,3]             | Counter[resets=NONE, grows=false]
+        a write x=1 [0,1]; a add x=1 [2,3]            | Counter[resets=WRITES, grows=false]
+        a insert x=1 [0,1]; a remove x=1 [2,3]        | ItemSet[resets=NONE, grows=false]
+        a insert x=1 [0,1]; a delete x [2,3]          | ItemSet[resets=DELETIONS, grows=false]
+        a insert x=1 [0,1]; a add x=1 [2,3]           | Mixed[]
+        """)
+    void theChangesThatMayHaveHappenedDecide(String lines, String kind) {
+        assertThat(Dossier.of(history(lines)).kind("x")).hasToString(kind);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a read x → 0 [0,1]; a read x → nil [100,101]; a add x=-1 [110,111]   | false
+        a read x → nil [0,1]; a read x → 0 [100,101]; a add x=-1 [110,111]   | false
+        a add x=5 [0,1]; a add x=-5 [2,3]; a read x → 0 [100,101]            | false
+        a add x=5 [0,1]; a add x=-5 [2,3]; a read x → nil [100,101]          | true
+        a add x=0 [0,1]; a read x → nil [100,101]                            | true
+        a add x=-1 [0,1]; b add x=1 [0,9] info; a read x → nil [100,101]     | true
+        """)
+    void allCheckersTakeNilForZeroOnlyWhileNoAdditionIsDue(String lines, boolean wrong) {
+        Dossier run = Dossier.ofClients(history(lines));
+        List<String> promises = List.of("linearizable", "sequential", "pram", "read-your-writes");
+        assertThat(Checkers.ALL.stream().filter(one -> promises.contains(one.name())))
+                .hasSameSizeAs(promises)
+                .allSatisfy(one -> assertThat(one.check(run).status() == Status.INVALID)
+                        .as(one.name())
+                        .isEqualTo(wrong));
+        Checker lost = NothingLost.ofCounters(Set.of(SimTime.millis(100)));
+        assertThat(lost.check(run).status() == Status.INVALID).isEqualTo(wrong);
+        assertThat(Staleness.of(run).stream().anyMatch(ReadStaleness::stale)).isEqualTo(wrong);
+    }
+}
