@@ -86,9 +86,8 @@ public final class WhyItHeld {
                     : new Story("What happened", Texts.sentence(mark.text()), List.of());
         }
         String title = kept.verdict().tested() || mark.good() ? "Why it held" : "What happened";
-        List<Claim> conflict = mainHasAnomaly()
-                ? TransactionStories.ofConflict(judged.dossier())
-                : List.of();
+        List<Claim> conflict =
+                mainHasAnomaly() ? TransactionStories.ofConflict(judged.dossier()) : List.of();
         if (!conflict.isEmpty()) {
             return new Story(title, heading(kept, mark), narrator.sentences(conflict));
         }
@@ -116,7 +115,8 @@ public final class WhyItHeld {
             return false;
         }
         Violation violation = report.main().violation(reference.finding());
-        return violation instanceof Violation.Conflict || violation == Violation.Plain.MISSING_MONEY;
+        return violation instanceof Violation.Conflict
+                || violation == Violation.Plain.MISSING_MONEY;
     }
 
     /** The kept promise, or the number of errors if these are what went wrong in the other variant. */

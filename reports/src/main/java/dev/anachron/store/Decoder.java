@@ -222,7 +222,13 @@ final class Decoder {
             }
             case TRUNCATE ->
                 (head & KNOWN) != 0
-                        ? new Fact.Progress(in.party(), in.signed(), in.described(), stage(head), value(), in.natural())
+                        ? new Fact.Progress(
+                                in.party(),
+                                in.signed(),
+                                in.described(),
+                                stage(head),
+                                value(),
+                                in.natural())
                         : new Fact.Truncate(in.signed());
             case COMMIT -> committed(head);
             case APPLY -> {

@@ -190,7 +190,13 @@ public final class Rewording {
         } else if (fact instanceof Fact.Served old) {
             return new Fact.Served(old.client(), old.serial(), content(old.how()), old.heard());
         } else if (fact instanceof Fact.Progress old) {
-            return new Fact.Progress(old.client(), old.serial(), content(old.what()), old.stage(), old.answer(), old.waitNanos());
+            return new Fact.Progress(
+                    old.client(),
+                    old.serial(),
+                    content(old.what()),
+                    old.stage(),
+                    old.answer(),
+                    old.waitNanos());
         }
         return fact;
     }

@@ -25,14 +25,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LostUpdatesTest {
     @Test
     void theShopSaysHowManySalesItLostAndHowItsCureWorks() throws Exception {
-        Shown shown = Shown.of(Files.readString(Path.of("catalogue/transactions/lost-update.yaml")));
+        Shown shown =
+                Shown.of(Files.readString(Path.of("catalogue/transactions/lost-update.yaml")));
         Report report = shown.report();
         Judged main = report.main();
-        assertThat(main.measure("lost-updates")).isEqualTo(unrecordedSales(main)).isEqualTo(109);
-        assertThat(shown.terminal()).contains("read-committed 109 0", "109 sales").doesNotContain("lost writes");
+        assertThat(main.measure("lost-updates"))
+                .isEqualTo(unrecordedSales(main))
+                .isEqualTo(109);
+        assertThat(shown.terminal())
+                .contains("read-committed 109 0", "109 sales")
+                .doesNotContain("lost writes");
         assertThat(VariantHeadline.ofCard(main, report).text()).isEqualTo("109 lost updates");
-        assertThat(SimilarViolations.of(main.dossier(), report.summary().focus(main).orElseThrow())).hasSize(109);
-        assertThat(String.join(" ", Story.of(report.variants().get(1), report).steps().stream().map(Evidence::text).toList()))
+        assertThat(SimilarViolations.of(
+                        main.dossier(), report.summary().focus(main).orElseThrow()))
+                .hasSize(109);
+        assertThat(String.join(
+                        " ",
+                        Story.of(report.variants().get(1), report).steps().stream()
+                                .map(Evidence::text)
+                                .toList()))
                 .containsSubsequence("committed", "aborted", "again", "committed");
     }
 
@@ -70,11 +81,14 @@ class LostUpdatesTest {
         0 | append l=1          | read l, wait 50ms, append l=2  |
         0 | write x=1           | read x, wait 50ms, read x, write x=x+1 |
         """)
-    void onlyAWriteThatBuildsOnAnOldReadLosesAnUpdate(int lost, String ann, String bob, String fault) throws Exception {
+    void onlyAWriteThatBuildsOnAnOldReadLosesAnUpdate(
+            int lost, String ann, String bob, String fault) throws Exception {
         Shown shown = script("isolation: read-committed", ann, bob, fault == null ? "" : fault);
         assertThat(shown.report().main().measure("lost-updates")).isEqualTo(lost);
         if (lost > 0) {
-            assertThat(shown.terminal()).contains("1 update was lost").doesNotContain("lost writes 0", "no acknowledged write was lost");
+            assertThat(shown.terminal())
+                    .contains("1 update was lost")
+                    .doesNotContain("lost writes 0", "no acknowledged write was lost");
         }
     }
 
@@ -82,11 +96,14 @@ class LostUpdatesTest {
     void anAppendToAnOldSnapshotLosesAnUpdate() throws Exception {
         Shown shown = script(
                 "isolation: snapshot-isolation, bugs: [no-first-committer-wins]",
-                "append l=1", "read l, wait 50ms, append l=2", "");
+                "append l=1",
+                "read l, wait 50ms, append l=2",
+                "");
         assertThat(shown.report().main().measure("lost-updates")).isEqualTo(1);
     }
 
-    private static Shown script(String settings, String ann, String bob, String fault) throws Exception {
+    private static Shown script(String settings, String ann, String bob, String fault)
+            throws Exception {
         return Shown.of("""
                 duration: 2s
                 cluster: { protocol: transactions, nodes: 1, settings: { initially: 0, %s } }
@@ -100,12 +117,17 @@ class LostUpdatesTest {
 
     /** From the history alone: the sales, less the fall of the stock up to the last of them. */
     private static double unrecordedSales(Judged run) {
-        assertThat(run.run().history().operations()).extracting(Operation::outcome).containsOnly(Outcome.OK);
+        assertThat(run.run().history().operations())
+                .extracting(Operation::outcome)
+                .containsOnly(Outcome.OK);
         List<Action> sales = run.run().history().operations().stream()
-                .flatMap(one -> one.value() instanceof Value.Actions done ? done.actions().stream() : Stream.empty())
+                .flatMap(one -> one.value() instanceof Value.Actions done
+                        ? done.actions().stream()
+                        : Stream.empty())
                 .filter(action -> action.kind().writes())
                 .sorted(Comparator.comparingLong(Action::version))
                 .toList();
-        return (double) sales.size() - (1000 - ((Value.Int) sales.get(sales.size() - 1).value()).number());
+        return (double) sales.size()
+                - (1000 - ((Value.Int) sales.get(sales.size() - 1).value()).number());
     }
 }

@@ -21,7 +21,8 @@ class TransactionStalenessTest {
         write n1-x=1, write n2-z=1    | read n1-x  |
         write n1-x=1                  | read n1-x  | decisions: replicated
         """)
-    void aLateOrLostAcknowledgementChangesNothing(String write, String read, String setting) throws Exception {
+    void aLateOrLostAcknowledgementChangesNothing(String write, String read, String setting)
+            throws Exception {
         List<Judged> runs = Shown.of("""
                 duration: 3s
                 cluster: { protocol: transactions, nodes: 3, settings: { isolation: snapshot-isolation, timestamps: clocks, %s } }
@@ -34,11 +35,15 @@ class TransactionStalenessTest {
                 variants:
                   late: { faults.+: { at: 500ms, delay: { by: 400ms, from: n1, to: ann } } }
                   never: { faults.+: { at: 500ms, loss: { share: 100%%, to: ann } } }
-                """.formatted(setting == null ? "" : setting, write, read)).report().variants();
+                """.formatted(setting == null ? "" : setting, write, read))
+                .report()
+                .variants();
         assertThat(runs.get(2).run().history().operation(1).ok()).isFalse();
         assertThat(runs).allSatisfy(run -> {
             assertThat(run.measure("stale-reads")).isEqualTo(1);
-            assertThat(run.measure("staleness.max")).isBetween(250.0, 300.0).isEqualTo(runs.get(0).measure("staleness.max"));
+            assertThat(run.measure("staleness.max"))
+                    .isBetween(250.0, 300.0)
+                    .isEqualTo(runs.get(0).measure("staleness.max"));
         });
     }
 

@@ -53,7 +53,9 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
     public List<Series> series(List<String> names) {
         List<Series> series = new ArrayList<>();
         List<Series> onTop = new ArrayList<>();
-        Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream()).map(Operation::id).collect(Collectors.toSet());
+        Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream())
+                .map(Operation::id)
+                .collect(Collectors.toSet());
         // One rule for all series, or the slow requests of a sparse one would seem to be more.
         boolean fewSlow = accounts(names)
                         .mapToLong(one -> countFrom(one.answered(), largeNanos(one)))
