@@ -59,6 +59,18 @@ class QueueOracleTest {
         assertThat(counts).doesNotContainKeys("unordered linearizable UNKNOWN", "unordered sequential UNKNOWN");
     }
 
+    @Test
+    void anUnknownOutcomeDoesNotHideTheOrderOfItsNeighbours() {
+        List<Call> calls = List.of(
+                new Call(0, "enqueue", "x", 0, 3, Outcome.OK, List.of(1L)),
+                new Call(0, "enqueue", "x", 3, 3, Outcome.INFO, List.of(2L)),
+                new Call(0, "dequeue", "x", 3, 3, Outcome.OK, List.of()));
+        assertThat(compared(parts(calls, Takes.ANY), "unordered"))
+                .containsEntry("linearizable", Status.INVALID);
+        assertThat(compared(parts(calls, Takes.FIRST), "fifo"))
+                .containsEntry("linearizable", Status.INVALID);
+    }
+
     private Map<String, Status> compared(List<Part> parts, String kind) {
         List<Operation> operations = parts.stream().map(Part::operation).toList();
         Map<String, Status> verdicts = new TreeMap<>();
@@ -116,7 +128,13 @@ class QueueOracleTest {
                                     .filter(next -> open.stream().noneMatch(other -> precedes.test(other, next)))
                                     .map(Part::operation)
                                     .anyMatch(next -> after(next, held).stream()
-                                            .anyMatch(after -> from(done | 1L << next.id(), after))));
+                                            .anyMatch(after -> from(done | bit(next), after))));
+        }
+
+        /** A drain of unknown outcome may go on at any time. */
+        private static long bit(Operation one) {
+            boolean goesOn = !one.ok() && one.command() instanceof Command.Dequeue take && take.takes() == Takes.ALL;
+            return goesOn ? 0 : 1L << one.id();
         }
 
         private List<List<Held>> after(Operation one, List<Held> held) {

@@ -102,15 +102,16 @@ public final class ProgramOrder {
             } else if (last.answeredNanos == operation.invokedNanos()) {
                 meet(last.place, i);
             }
-            last.place = i;
-            last.answeredNanos =
-                    operation.outcome() == Outcome.INFO ? SimTime.NEVER : operation.returnedNanos();
+            if (operation.outcome() != Outcome.INFO) {
+                last.place = i;
+                last.answeredNanos = operation.returnedNanos();
+            }
         }
     }
 
     private static final class Last {
         private int place;
-        private long answeredNanos;
+        private long answeredNanos = SimTime.NEVER;
     }
 
     private void meet(int before, int next) {

@@ -87,7 +87,7 @@ final class BagSearch {
             deadEnds.add(bags.fingerprint());
             if (order.size() > longest) {
                 longest = order.size();
-                stuck = ready.stream().map(steps::get).toList();
+                stuck = ready.isEmpty() ? unmade() : ready.stream().map(steps::get).toList();
             }
             if (order.isEmpty()) {
                 return SearchResult.NONE;
@@ -95,6 +95,14 @@ final class BagSearch {
             tried = undo();
         }
         return SearchResult.FITS;
+    }
+
+    /** If none is ready, these wait for each other. */
+    private List<Step> unmade() {
+        return IntStream.range(0, steps.size())
+                .filter(step -> waitsFor[step] > 0)
+                .mapToObj(steps::get)
+                .toList();
     }
 
     /** The steps that the longest order could not go on with. */

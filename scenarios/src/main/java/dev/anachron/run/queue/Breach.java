@@ -2,6 +2,7 @@ package dev.anachron.run.queue;
 
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
+import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import java.util.Comparator;
 import java.util.stream.Stream;
@@ -12,14 +13,16 @@ final class Breach {
 
     private Breach() {}
 
-    /** @param steps the most telling ones first */
-    static Verdict of(String reason, Stream<Step> steps, OperationWords words) {
+    /** @param others the most telling ones first */
+    static Verdict of(String reason, Step wrong, Stream<Step> others, OperationWords words) {
+        Stream<Operation> rest = others.map(Step::operation)
+                .filter(one -> one.id() != wrong.id())
+                .distinct()
+                .limit(EVIDENCE_AT_MOST)
+                .sorted(Comparator.comparingInt(Operation::id));
         return Verdict.invalid(
                 reason,
-                steps.map(Step::operation)
-                        .distinct()
-                        .limit(EVIDENCE_AT_MOST)
-                        .sorted(Comparator.comparingInt(one -> one.id()))
+                Stream.concat(Stream.of(wrong.operation()), rest)
                         .map(one -> TimedEvidence.of(one, words))
                         .toList());
     }

@@ -95,7 +95,8 @@ final class Counting {
                                         + ", and had been put in only "
                                         + (puts.size() == 1 ? "once" : puts.size() + " times") + when)
                         + ".",
-                Stream.of(List.of(last), puts, takes).flatMap(List::stream),
+                last,
+                Stream.concat(puts.stream(), takes.stream()),
                 words);
     }
 
@@ -176,7 +177,8 @@ final class Counting {
                 .flatMap(stay -> Stream.concat(Stream.of(stay.put), stay.take.stream()));
         return Breach.of(
                 words.text(answer.operation()) + ", but " + reason,
-                Stream.of(Stream.of(answer), proof, excuses.stream()).flatMap(some -> some),
+                answer,
+                Stream.concat(proof, excuses.stream()),
                 words);
     }
 

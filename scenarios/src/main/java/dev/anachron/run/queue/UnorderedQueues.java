@@ -17,10 +17,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,16 +166,12 @@ public final class UnorderedQueues {
         if (result != SearchResult.NONE) {
             return result == SearchResult.FITS ? holds : OUT_OF_BUDGET;
         }
-        Optional<Step> stuck = search.stuck().stream().min(Comparator.comparingLong(Step::answered));
-        int at = stuck.map(Step::id).orElse(0);
+        Step stuck = Collections.min(search.stuck(), Comparator.comparingLong(Step::answered));
         return Breach.of(
-                noOrder + " and gives these answers."
-                        + stuck.map(step -> " The longest attempt ends before "
-                                        + words.text(step.operation()) + ".")
-                                .orElse(""),
-                Stream.concat(
-                        stuck.stream(),
-                        some.stream().sorted(Comparator.comparingInt(step -> Math.abs(step.id() - at)))),
+                noOrder + " and gives these answers. The longest attempt ends before "
+                        + words.text(stuck.operation()) + ".",
+                stuck,
+                some.stream().sorted(Comparator.comparingInt(one -> Math.abs(one.id() - stuck.id()))),
                 words);
     }
 
