@@ -30,7 +30,13 @@ class QueueOracleTest {
 
     /** @param items the item of an enqueue, or those that came out */
     private record Call(
-            int client, String function, String queue, long from, long to, Outcome outcome, List<Long> items) {}
+            int client,
+            String function,
+            String queue,
+            long from,
+            long to,
+            Outcome outcome,
+            List<Long> items) {}
 
     /** A part of a call: a drain has one for each item, and an empty one. */
     private record Part(int call, Operation operation) {}
@@ -56,7 +62,9 @@ class QueueOracleTest {
                 assertThat(counts.get(kind + model + Status.INVALID)).isGreaterThan(HISTORIES / 20);
             }
         }
-        assertThat(counts).doesNotContainKeys("unordered linearizable UNKNOWN", "unordered sequential UNKNOWN");
+        assertThat(counts)
+                .doesNotContainKeys(
+                        "unordered linearizable UNKNOWN", "unordered sequential UNKNOWN");
     }
 
     @Test
@@ -81,20 +89,29 @@ class QueueOracleTest {
                 : first.call < second.call
                         && first.operation.ok()
                         && first.operation.client().equals(second.operation.client());
-        BiPredicate<Part, Part> inTime =
-                ofClient.or((first, second) -> first.operation.latestEffectNanos() < second.operation.invokedNanos());
+        BiPredicate<Part, Part> inTime = ofClient.or((first, second) ->
+                first.operation.latestEffectNanos() < second.operation.invokedNanos());
         Map<String, Boolean> expected = new TreeMap<>();
         expected.put("linearizable", new Orders(parts, inTime, any -> true).exist());
         expected.put("sequential", new Orders(parts, ofClient, any -> true).exist());
         if (kind.equals("unordered")) {
-            expected.put("pram", operations.stream().map(Operation::client).distinct()
-                    .allMatch(client -> new Orders(parts, ofClient, one -> one.client().equals(client)).exist()));
+            expected.put(
+                    "pram",
+                    operations.stream()
+                            .map(Operation::client)
+                            .distinct()
+                            .allMatch(client -> new Orders(
+                                            parts, ofClient, one -> one.client().equals(client))
+                                    .exist()));
         }
-        verdicts.forEach((model, status) -> counts.merge(kind + " " + model + " " + status, 1, Integer::sum));
+        verdicts.forEach((model, status) ->
+                counts.merge(kind + " " + model + " " + status, 1, Integer::sum));
         expected.forEach((model, holds) -> assertThat(verdicts.get(model))
-                .as(() -> kind + " " + model + ": " + operations.stream()
-                        .map(one -> one.text() + " " + one.command() + " " + one.invokedNanos() + ".." + one.returnedNanos() + "\n")
-                        .toList())
+                .as(() -> kind + " " + model + ": "
+                        + operations.stream()
+                                .map(one -> one.text() + " " + one.command() + " "
+                                        + one.invokedNanos() + ".." + one.returnedNanos() + "\n")
+                                .toList())
                 .isIn(holds ? Status.VALID : Status.INVALID, Status.UNKNOWN));
         return verdicts;
     }
@@ -105,7 +122,10 @@ class QueueOracleTest {
 
     /** @param explained the operations whose answers the order must give */
     private record Orders(
-            List<Part> parts, BiPredicate<Part, Part> precedes, Predicate<Operation> explained, Set<State> seen) {
+            List<Part> parts,
+            BiPredicate<Part, Part> precedes,
+            Predicate<Operation> explained,
+            Set<State> seen) {
         private record Held(String queue, Value item) {}
 
         private record State(long done, List<Held> held) {}
@@ -120,12 +140,14 @@ class QueueOracleTest {
 
         private boolean from(long done, List<Held> held) {
             List<Part> open = parts.stream()
-                    .filter(one -> (done >> one.operation.id() & 1) == 0 && one.operation.outcome() != Outcome.FAIL)
+                    .filter(one -> (done >> one.operation.id() & 1) == 0
+                            && one.operation.outcome() != Outcome.FAIL)
                     .toList();
             return open.stream().noneMatch(one -> one.operation.ok())
                     || (seen.add(new State(done, held))
                             && open.stream()
-                                    .filter(next -> open.stream().noneMatch(other -> precedes.test(other, next)))
+                                    .filter(next -> open.stream()
+                                            .noneMatch(other -> precedes.test(other, next)))
                                     .map(Part::operation)
                                     .anyMatch(next -> after(next, held).stream()
                                             .anyMatch(after -> from(done | bit(next), after))));
@@ -133,7 +155,9 @@ class QueueOracleTest {
 
         /** A drain of unknown outcome may go on at any time. */
         private static long bit(Operation one) {
-            boolean goesOn = !one.ok() && one.command() instanceof Command.Dequeue take && take.takes() == Takes.ALL;
+            boolean goesOn = !one.ok()
+                    && one.command() instanceof Command.Dequeue take
+                    && take.takes() == Takes.ALL;
             return goesOn ? 0 : 1L << one.id();
         }
 
@@ -158,7 +182,8 @@ class QueueOracleTest {
             int most = free && takes == Takes.ALL && isEmpty(one) ? candidates.size() : 1;
             for (int chosen = 1; chosen < 1 << candidates.size(); chosen++) {
                 int first = Integer.numberOfTrailingZeros(chosen);
-                if (Integer.bitCount(chosen) <= most && (free || candidates.get(first).item.equals(one.value()))) {
+                if (Integer.bitCount(chosen) <= most
+                        && (free || candidates.get(first).item.equals(one.value()))) {
                     List<Held> rest = new ArrayList<>(held);
                     for (int i = 0; i < candidates.size(); i++) {
                         if ((chosen >> i & 1) == 1) {
@@ -189,9 +214,13 @@ class QueueOracleTest {
             free[client] = to;
             String name = names.get(random.nextInt(names.size()));
             List<Long> queue = queues.computeIfAbsent(name, unused -> new ArrayList<>());
-            Outcome outcome = random.nextInt(5) > 0 ? Outcome.OK : random.nextInt(4) > 0 ? Outcome.INFO : Outcome.FAIL;
+            Outcome outcome = random.nextInt(5) > 0
+                    ? Outcome.OK
+                    : random.nextInt(4) > 0 ? Outcome.INFO : Outcome.FAIL;
             boolean happens = outcome == Outcome.OK || random.nextBoolean();
-            String function = random.nextInt(9) < 4 ? "enqueue" : drains && random.nextInt(3) == 0 ? "drain" : "dequeue";
+            String function = random.nextInt(9) < 4
+                    ? "enqueue"
+                    : drains && random.nextInt(3) == 0 ? "drain" : "dequeue";
             List<Long> items = new ArrayList<>();
             if (function.equals("enqueue")) {
                 items.add(1L + fresh++ % values);
@@ -226,8 +255,20 @@ class QueueOracleTest {
                 answers.add(Value.NIL);
             }
             for (Value answer : answers) {
-                parts.add(new Part(i, new Operation(parts.size(), new NodeId("p" + call.client), call.client, command,
-                        call.from, call.to, call.outcome, answer, Version.NONE, Version.NONE, null)));
+                parts.add(new Part(
+                        i,
+                        new Operation(
+                                parts.size(),
+                                new NodeId("p" + call.client),
+                                call.client,
+                                command,
+                                call.from,
+                                call.to,
+                                call.outcome,
+                                answer,
+                                Version.NONE,
+                                Version.NONE,
+                                null)));
             }
         }
         return parts;

@@ -82,9 +82,11 @@ class SystemsTest {
 
     @Test
     void aLevelThatTheModelLeavesOutIsNotDenied() {
-        String yaml = "duration: 1s\ncluster: { system: cassandra, nodes: 3 }\nclients: [{ name: c, consistency: { reads: LOCAL_SERIAL } }]";
+        String yaml =
+                "duration: 1s\ncluster: { system: cassandra, nodes: 3 }\nclients: [{ name: c, consistency: { reads: LOCAL_SERIAL } }]";
         assertThatThrownBy(() -> setup(yaml))
-                .hasMessageContaining("cassandra has the level 'LOCAL_SERIAL', but the model leaves it out; expected one of ONE,");
+                .hasMessageContaining(
+                        "cassandra has the level 'LOCAL_SERIAL', but the model leaves it out; expected one of ONE,");
         assertThatThrownBy(() -> setup(yaml.replace("LOCAL_", "REMOTE_")))
                 .hasMessageContaining("cassandra offers no level 'REMOTE_SERIAL'");
     }

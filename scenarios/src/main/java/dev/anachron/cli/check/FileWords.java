@@ -28,9 +28,7 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
     @Override
     public String command(Operation operation) {
         String term = term(operation);
-        return term == null
-                ? CommandWords.owned(operation.command())
-                : term;
+        return term == null ? CommandWords.owned(operation.command()) : term;
     }
 
     @Override

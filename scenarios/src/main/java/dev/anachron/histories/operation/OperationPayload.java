@@ -43,8 +43,8 @@ record OperationPayload(
             List<String> parts = flat.items().stream().map(Edn::shortened).toList();
             throw Edn.expected(
                     flat,
-                    "[key [expected new]], here [" + parts.get(0) + " [" + parts.get(1) + " " + parts.get(2) + "]]"
-                            + (names.tupled() ? "" : ", or [expected new]"));
+                    "[key [expected new]], here [" + parts.get(0) + " [" + parts.get(1) + " "
+                            + parts.get(2) + "]]" + (names.tupled() ? "" : ", or [expected new]"));
         }
         if (!names.tupled()) {
             return agreed(one, ONLY, one.function, one.argument, result);

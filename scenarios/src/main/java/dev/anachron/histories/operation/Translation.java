@@ -269,8 +269,9 @@ public final class Translation {
     /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
     private void drained(Recorded one, OperationPayload said) throws MalformedException {
         if (type != ObjectType.UNORDERED_QUEUE) {
-            throw one.place.wrong("a :drain in a history that has other objects than queues; expected only "
-                    + ":enqueue, :dequeue and :drain");
+            throw one.place.wrong(
+                    "a :drain in a history that has other objects than queues; expected only "
+                            + ":enqueue, :dequeue and :drain");
         }
         Command take = new Command.Dequeue(said.key(), Command.Dequeue.Takes.ALL);
         Edn result = said.result();

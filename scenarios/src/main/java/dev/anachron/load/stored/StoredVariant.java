@@ -189,8 +189,11 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         for (Entry one : expect.entries()) {
             if (isRefused(one.place(), problems)
                     && Checkers.all().stream()
-                            .anyMatch(checker -> checker.name().equals(PromiseNouns.name(one.key())))) {
-                notices.notice(one.place(), "'" + one.key() + "' does not apply to this data, and is left out");
+                            .anyMatch(checker ->
+                                    checker.name().equals(PromiseNouns.name(one.key())))) {
+                notices.notice(
+                        one.place(),
+                        "'" + one.key() + "' does not apply to this data, and is left out");
                 expect = expect.without(one.key());
             }
         }

@@ -310,8 +310,10 @@ public final class SystemInPlace {
         problems.add(
                 given.place(),
                 (profile.leavesOut(level)
-                                ? profile.name() + " has the level " + Text.quoted(level) + ", but the model leaves it out"
-                                : profile.name() + " offers no level " + Text.quoted(level) + " for " + kind)
+                                ? profile.name() + " has the level " + Text.quoted(level)
+                                        + ", but the model leaves it out"
+                                : profile.name() + " offers no level " + Text.quoted(level)
+                                        + " for " + kind)
                         + (names.isEmpty()
                                 ? ": all its " + kind + " are alike; expected none"
                                 : Nearest.expectation(level, names)));

@@ -80,7 +80,8 @@ public record SystemProfile(String name, Mapping tree) {
     /** Whether the system has a level that the model leaves out. */
     boolean leavesOut(String level) {
         return Fields.items(tree.value("left-out")).stream()
-                .flatMap(line -> Fields.items(Tree.mappingOf(line, line.place()).value("levels")).stream())
+                .flatMap(line ->
+                        Fields.items(Tree.mappingOf(line, line.place()).value("levels")).stream())
                 .anyMatch(name -> Tree.textOf(name).equalsIgnoreCase(level));
     }
 

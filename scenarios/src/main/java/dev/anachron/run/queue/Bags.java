@@ -2,6 +2,7 @@ package dev.anachron.run.queue;
 
 import dev.anachron.run.queue.Step.Item;
 import dev.anachron.run.queue.Step.Kind;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -119,7 +120,8 @@ final class Bags {
     private boolean canClear(Stock queue) {
         return queue.held.value <= queue.offered.value
                 && contents(queue).stream()
-                        .allMatch(item -> item.takesLeft.value <= item.putsLeft.value + item.offered.value);
+                        .allMatch(item ->
+                                item.takesLeft.value <= item.putsLeft.value + item.offered.value);
     }
 
     private Set<Stock> contents(Stock queue) {
@@ -158,7 +160,10 @@ final class Bags {
             }
             case MAYBE_TAKE -> change(queue.offered::add, made.takesAll() ? steps.size() : 1);
             case FOREIGN_TAKE ->
-                hold(queue, item, made.takesAll() ? -item.held.value : -Math.min(1, item.held.value));
+                hold(
+                        queue,
+                        item,
+                        made.takesAll() ? -item.held.value : -Math.min(1, item.held.value));
         }
     }
 

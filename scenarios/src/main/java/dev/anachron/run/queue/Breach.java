@@ -4,6 +4,7 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
+
 import java.util.Comparator;
 import java.util.stream.Stream;
 

@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.history.OperationWords;
 import dev.anachron.run.queue.Step.Item;
 import dev.anachron.run.queue.Step.Kind;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,7 +94,8 @@ final class Counting {
                                 ? "nobody had put " + last.item().value().text() + " in" + when
                                 : "it came out " + Counts.of(takes.size(), "time")
                                         + ", and had been put in only "
-                                        + (puts.size() == 1 ? "once" : puts.size() + " times") + when)
+                                        + (puts.size() == 1 ? "once" : puts.size() + " times")
+                                        + when)
                         + ".",
                 last,
                 Stream.concat(puts.stream(), takes.stream()),
@@ -109,7 +111,9 @@ final class Counting {
         }
         of(Kind.MAYBE_TAKE)
                 .forEach(take -> changes.merge(
-                        take.called(), new Fill(0, take.takesAll() ? -stays.size() : -1), Fill::plus));
+                        take.called(),
+                        new Fill(0, take.takesAll() ? -stays.size() : -1),
+                        Fill::plus));
         // The moments from which the bag may be empty, until the next change.
         NavigableSet<Long> empty = new TreeSet<>();
         changes.put(Long.MIN_VALUE, new Fill(0, 0));
@@ -128,7 +132,8 @@ final class Counting {
                     .filter(put -> answer.takesAll() && put.called() > answer.called())
                     .toList();
             long from = drained.stream().mapToLong(Step::called).max().orElse(answer.called());
-            if (empty.subSet(changes.floorKey(from), true, answer.answered(), true).isEmpty()) {
+            if (empty.subSet(changes.floorKey(from), true, answer.answered(), true)
+                    .isEmpty()) {
                 return Optional.of(missed(answer, from, stays));
             }
         }
@@ -140,7 +145,8 @@ final class Counting {
         Map<Integer, Step> puts = new HashMap<>();
         items.values().stream()
                 .filter(ItemSteps::unique)
-                .forEach(item -> item.takes().forEach(take -> puts.put(take.id(), item.puts().get(0))));
+                .forEach(item -> item.takes()
+                        .forEach(take -> puts.put(take.id(), item.puts().get(0))));
         return puts;
     }
 
@@ -149,7 +155,8 @@ final class Counting {
         for (ItemSteps item : items.values()) {
             List<Step> puts = byAnswer(item.puts().stream().filter(put -> put.kind() == Kind.PUT));
             for (int i = 0; i < puts.size(); i++) {
-                List<Step> take = i < item.takes().size() ? List.of(item.takes().get(i)) : List.of();
+                List<Step> take =
+                        i < item.takes().size() ? List.of(item.takes().get(i)) : List.of();
                 stays.add(new Stay(puts.get(i), take, item.spare()));
             }
         }
@@ -172,7 +179,9 @@ final class Counting {
         String reason = throughout
                 .map(stay -> stay.put.item().value().text() + " was in the queue all that time.")
                 .orElse("at every moment of that call, some item was in the queue"
-                        + (unknown.isEmpty() ? "." : ", whatever the dequeues of unknown outcome took."));
+                        + (unknown.isEmpty()
+                                ? "."
+                                : ", whatever the dequeues of unknown outcome took."));
         Stream<Step> proof = throughout.map(List::of).orElse(during).stream()
                 .flatMap(stay -> Stream.concat(Stream.of(stay.put), stay.take.stream()));
         return Breach.of(

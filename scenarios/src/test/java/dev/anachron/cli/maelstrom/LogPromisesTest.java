@@ -46,8 +46,15 @@ class LogPromisesTest {
     private Ran ran(String command, String yaml, String... more) throws IOException {
         Path file = Files.writeString(folder.resolve("log.yaml"), yaml);
         return Ran.of(Stream.concat(
-                        Stream.of(command, file.toString(), "--with", NODE, "--with-argument", "alone",
-                                "--out", folder.resolve(command).toString()),
+                        Stream.of(
+                                command,
+                                file.toString(),
+                                "--with",
+                                NODE,
+                                "--with-argument",
+                                "alone",
+                                "--out",
+                                folder.resolve(command).toString()),
                         Stream.of(more))
                 .toArray(String[]::new));
     }
@@ -64,34 +71,41 @@ class LogPromisesTest {
     @ValueSource(strings = {"linearizable", "read-your-writes", "nothing-lost", "durability"})
     void anotherPromiseIsRefused(String promise) throws IOException {
         String expect = "expect: { " + promise + ": holds }\n";
-        String refusal = ":11: '" + promise + "' does not apply to logs, which these clients use; expected ordered-logs";
+        String refusal = ":11: '" + promise
+                + "' does not apply to logs, which these clients use; expected ordered-logs";
         assertThat(said(run(SCRIPT + expect))).contains("log.yaml:7" + refusal);
         assertThat(said(run(WORKLOAD + expect))).contains("log.yaml:5" + refusal);
     }
 
     @Test
     void aStoredScenarioLosesSuchAnExpectation() throws IOException {
-        Ran ran = run("# Written by Anachron 0.1.0. Another version may give other events.\n" + SCRIPT
-                + "expect: { linearizable: holds, ordered-logs: holds }\n");
-        assertThat(said(ran)).contains("'linearizable' does not apply to this data, and is left out");
+        Ran ran = run("# Written by Anachron 0.1.0. Another version may give other events.\n"
+                + SCRIPT + "expect: { linearizable: holds, ordered-logs: holds }\n");
+        assertThat(said(ran))
+                .contains("'linearizable' does not apply to this data, and is left out");
         assertThat(ran.code()).isZero();
     }
 
     @Test
     void aQuestionForcesNoModelOnALog() throws IOException {
-        assertThat(said(run(SCRIPT + "about: linearizable\n"))).contains("nothing to measure").doesNotContain("Violated");
+        assertThat(said(run(SCRIPT + "about: linearizable\n")))
+                .contains("nothing to measure")
+                .doesNotContain("Violated");
     }
 
     @Test
     void aHuntJudgesALogByItsOwnPromise() throws IOException {
         assertThat(said(ran("hunt", WORKLOAD, "--runs", "1", "--promise", "linearizable")))
                 .contains("'linearizable' does not apply to logs");
-        assertThat(said(ran("hunt", WORKLOAD, "--runs", "1"))).contains("ordered-logs").doesNotContain("linearizab");
+        assertThat(said(ran("hunt", WORKLOAD, "--runs", "1")))
+                .contains("ordered-logs")
+                .doesNotContain("linearizab");
     }
 
     @Test
     void aMessageThatWasPolledCanStillBeLost() throws IOException {
-        String yaml = SCRIPT + "final-reads: { heal: 1s, wait: 1s }\nexpect: { ordered-logs: holds }\n";
+        String yaml =
+                SCRIPT + "final-reads: { heal: 1s, wait: 1s }\nexpect: { ordered-logs: holds }\n";
         assertThat(run(yaml).code()).isZero();
         Ran crashed = run(yaml + "faults: [{ at: 300ms, for: 100ms, crash: n1 }]\n");
         assertThat(said(crashed)).contains("Lost write: 7 at offset");
@@ -101,7 +115,9 @@ class LogPromisesTest {
     @Test
     void clientsThatNeedTheirAnswersAreNotToldToBeOpen() throws IOException {
         for (Ran ran : List.of(run(WORKLOAD), ran("sweep", WORKLOAD, "--seeds", "2"))) {
-            assertThat(said(ran)).contains("Spread the rate over more clients").doesNotContain("arrivals");
+            assertThat(said(ran))
+                    .contains("Spread the rate over more clients")
+                    .doesNotContain("arrivals");
         }
     }
 }
