@@ -138,6 +138,8 @@ FilmData.prototype.log;
 FilmData.prototype.again;
 /** @type {!FilmInterior} */
 FilmData.prototype.interior;
+/** @type {!Array<{text: number, brief: number}>} */
+FilmData.prototype.briefs;
 
 /** @typedef {{path: string, label: string, unit: string, value: string, values: !Array<string>, scale: boolean}} */
 var Knob;

@@ -4,6 +4,7 @@ import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.RequestGroups;
 import dev.anachron.report.Warning;
 
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.List;
 public record RunTable(List<Table> parts, List<String> notes, Common common) {
     /** This value is used for a recorded history. */
     public static final RunTable NONE = new RunTable(List.of(), List.of(), Common.NONE);
-
-    private static final int ROWS_AT_MOST = 20;
 
     /**
      * What is equal in all variants.
@@ -36,7 +35,7 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
 
     /** @param complete whether all rows, promises and notes are shown, however many there are */
     public static RunTable of(Report report, boolean complete) {
-        int most = complete ? Integer.MAX_VALUE : ROWS_AT_MOST;
+        int most = complete ? Integer.MAX_VALUE : RequestGroups.ROWS_AT_MOST;
         List<String> notes = new ArrayList<>();
         OutcomeTable outcomes = new OutcomeTable(
                 List.of(Column.words("variant")),

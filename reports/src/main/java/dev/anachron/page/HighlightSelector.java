@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
+import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.timeline.CloseUp;
 import dev.anachron.player.Film.Again;
 import dev.anachron.player.Film.Moment;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the moments and operations that a film of a run should emphasise. */
@@ -37,14 +39,17 @@ public final class HighlightSelector {
         return FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
     }
 
-    /** The same with the moments of slides, each from before its last event, since states are read only at events. */
+    /** The same with the moments of still pictures and slides, each from before its last event, since states are read only at events. */
     public static RecordingWindows shown(Judged judged, int variants, List<AimedSlide> slides) {
         RecordingWindows film = shown(judged, variants);
         List<Window> windows = new ArrayList<>(film.windows());
+        Stream.concat(
+                        Decisive.of(judged).stream().map(Decisive::atNanos),
+                        slides.stream().flatMap(slide -> slide.stateNanos().stream()))
+                .filter(at -> !film.contain(at)
+                        || !film.contain(Math.min(at + 1, judged.run().simulatedNanos())))
+                .forEach(at -> windows.add(window(judged, at, at + 1)));
         for (AimedSlide slide : slides) {
-            slide.stateNanos().stream()
-                    .filter(at -> !film.contain(at))
-                    .forEach(at -> windows.add(window(judged, at, at)));
             SlideContent.timeOfDiagram(judged, slide)
                     .ifPresent(time -> windows.add(
                             window(judged, time.fromNanos() - 1, time.toNanos() + SimTime.MILLI)));

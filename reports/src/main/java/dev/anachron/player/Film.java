@@ -27,6 +27,7 @@ import java.util.List;
  * @param log the lines that nodes logged within the windows
  * @param again how to repeat the run
  * @param interior the states of the nodes
+ * @param briefs the short forms of values that do not fit on a card
  */
 public record Film(
         String variant,
@@ -46,7 +47,11 @@ public record Film(
         List<Moment> moments,
         List<Logged> log,
         Again again,
-        NodeStates interior) {
+        NodeStates interior,
+        List<Brief> briefs) {
+
+    /** The text of a value, and what matters of it in the story; both are words. */
+    public record Brief(int text, int brief) {}
 
     /**
      * A stretch whose events are all included.

@@ -54,6 +54,12 @@ public final class FilmJson {
         objects("log", film.log(), this::logged);
         object("again", () -> again(film.again()));
         object("interior", () -> interior(film.interior()));
+        objects("briefs", film.briefs(), this::brief);
+    }
+
+    private void brief(Film.Brief brief) {
+        number("text", brief.text());
+        number("brief", brief.brief());
     }
 
     private void window(Window window) {

@@ -20,12 +20,14 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -55,6 +57,7 @@ public final class FilmRecorder {
     private final List<Window> windows;
     private final List<Operation> requests;
     private final Map<Integer, String> failures;
+    private final Optional<StoryItem> item;
     private final WordTable words = new WordTable();
     private final List<Party> parties = new ArrayList<>();
     private final Map<NodeId, Integer> places = new LinkedHashMap<>();
@@ -66,6 +69,7 @@ public final class FilmRecorder {
         this.windows = windows(judged.run(), moments, cues.events());
         this.requests = OperationRows.shown(judged.run().history(), windows, cues);
         this.failures = Steps.failures(requests, judged.dossier());
+        this.item = StoryItem.of(judged, cues.story());
         this.judged = judged;
         this.cues = cues;
     }
@@ -76,7 +80,20 @@ public final class FilmRecorder {
     }
 
     public Recording record() {
-        return new Recording(film(), judged.run().history(), words, cues);
+        return new Recording(film(), judged.run().history(), words, cues, stops());
+    }
+
+    private List<Recording.Stop> stops() {
+        List<Integer> faults =
+                judged.run().faults().stream().map(FaultReport::number).toList();
+        return timeline.stops().stream()
+                .map(stop -> new Recording.Stop(
+                        place(stop.began().node()),
+                        stop.fromNanos(),
+                        stop.toNanos(),
+                        stop.began().change() == ProcessChanged.Change.PAUSED,
+                        faults.indexOf(stop.began().fault())))
+                .toList();
     }
 
     /** The windows that the film will have, for code that watches the nodes in the meantime. */
@@ -100,6 +117,8 @@ public final class FilmRecorder {
         OperationRows operations = new OperationRows(words, this::place, cues);
         requests.forEach(one -> operations.add(one, failures.get(one.id())));
         NodeStates interior = new NodeStateRecorder(this::place).of(run, windows, words);
+        List<Film.Brief> briefs = item.map(one -> one.briefs(interior.holdings(), requests, words))
+                .orElse(List.of());
         return new Film(
                 judged.variant().name(),
                 cues.anchor(),
@@ -118,7 +137,8 @@ public final class FilmRecorder {
                 moments,
                 log(),
                 cues.again(),
-                interior);
+                interior,
+                briefs);
     }
 
     private List<Film.Logged> log() {

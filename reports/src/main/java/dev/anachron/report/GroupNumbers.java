@@ -36,10 +36,14 @@ public record GroupNumbers(
 
     /** The numbers of each group that has a workload or a long script. */
     static List<GroupNumbers> byGroup(Judged judged) {
+        return withWorkload(judged).stream().map(name -> of(judged, name)).toList();
+    }
+
+    static List<String> withWorkload(Judged judged) {
         Setup setup = judged.variant().setup();
         return firstMembers(judged).entrySet().stream()
                 .filter(group -> group.getValue().workload() != null || !Steps.isShort(setup))
-                .map(group -> of(judged, group.getKey()))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

@@ -100,6 +100,7 @@ final class Cursor {
             case Tokens.A_VALUE -> new CommandDecoder(this).value();
             case Tokens.A_COMMAND -> new CommandDecoder(this).command(one());
             case Tokens.OWN_COPY -> Fact.Served.OWN_COPY;
+            case Tokens.UNDER_LEASE -> new Fact.Served.UnderLease(described());
             default -> recorded("");
         };
     }

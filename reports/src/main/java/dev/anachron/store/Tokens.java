@@ -44,6 +44,7 @@ final class Tokens implements Description {
     static final int A_COMMAND = 1;
     static final int OWN_COPY = 2;
     static final int RECORDED = 3;
+    static final int UNDER_LEASE = 4;
 
     // Flags for the parts that follow a description
     static final int HASH = 1;
@@ -91,6 +92,9 @@ final class Tokens implements Description {
             encoder.command(command);
         } else if (Fact.Served.OWN_COPY.equals(described)) {
             out.one(OWN_COPY);
+        } else if (described instanceof Fact.Served.UnderLease leased) {
+            out.one(UNDER_LEASE);
+            write(leased.how());
         } else {
             out.one(RECORDED);
             record(described);

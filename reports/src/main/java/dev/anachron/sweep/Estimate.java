@@ -138,6 +138,11 @@ public final class Estimate {
         return endless > finite.count() ? Double.POSITIVE_INFINITY : finite.mean();
     }
 
+    /** Whether it is a p99 of too few requests, and so only their maximum. */
+    public boolean lacksP99() {
+        return measured() > 0 && tally().lacksP99(quantity());
+    }
+
     /** The number of runs in which the true value is greater than the measured one. */
     public long lowerBounds() {
         return lowerBounds;

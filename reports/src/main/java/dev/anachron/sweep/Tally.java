@@ -3,6 +3,8 @@ package dev.anachron.sweep;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.requests.Quantiles;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.NoStorms;
@@ -270,6 +272,16 @@ public final class Tally {
 
     public FailureCount failures(boolean reads, String ofClients) {
         return failures.getOrDefault(RunMarks.key(reads, ofClients), FailureCount.NONE);
+    }
+
+    /** Whether a measure is a p99 of too few requests per run. */
+    boolean lacksP99(Quantity quantity) {
+        return quantity.latency()
+                .filter(one -> Percentile.P99.equals(one.percentile()))
+                .map(one -> failures(one.reads(), SelectedMeasure.clientsOf(quantity.name()))
+                        .all())
+                .filter(sent -> sent > 0 && !Quantiles.exists(99, sent / (double) ended()))
+                .isPresent();
     }
 
     /** The number of runs in which a queue kept growing. */

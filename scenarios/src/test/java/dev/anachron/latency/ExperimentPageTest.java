@@ -65,7 +65,7 @@ class ExperimentPageTest {
                         "<table",
                         "read median",
                         "twin: It runs longer.",
-                        "p99 latency (ms)")
+                        "max latency (ms)")
                 .containsOnlyOnce("How slow?")
                 .doesNotContain("network.latency", "latency.read", "by percentile");
         assertThat(page).contains("by percentile");

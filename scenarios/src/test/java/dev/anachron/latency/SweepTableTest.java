@@ -102,9 +102,10 @@ class SweepTableTest {
                                     .text());
                     assertThat(cell(swept, clients, kind + " p99 latency"))
                             .isEqualTo(new LatencyRange(
-                                            requests.sent().p99(),
-                                            requests.due().p99())
-                                    .text());
+                                                    requests.sent().p99(),
+                                                    requests.due().p99())
+                                            .text()
+                                    + (requests.sent().hasP99() ? "" : " (max)"));
                 }
             }
             GroupNumbers group = GroupNumbers.of(report.main(), clients);

@@ -188,7 +188,10 @@ public final class Rewording {
         } else if (fact instanceof Fact.Chosen old) {
             return new Fact.Chosen(old.proposal(), content(old.value()), old.command());
         } else if (fact instanceof Fact.Served old) {
-            return new Fact.Served(old.client(), old.serial(), content(old.how()), old.heard());
+            Described how = old.how() instanceof Fact.Served.UnderLease leased
+                    ? new Fact.Served.UnderLease(content(leased.how()))
+                    : content(old.how());
+            return new Fact.Served(old.client(), old.serial(), how, old.heard());
         } else if (fact instanceof Fact.Progress old) {
             return new Fact.Progress(
                     old.client(),

@@ -384,6 +384,14 @@ public sealed interface Fact extends Described {
             }
         };
 
+        /** How a node answers that relies on its lease. Pictures of leases show such answers. */
+        public record UnderLease(Described how) implements Described {
+            @Override
+            public void describe(Description to) {
+                how.describe(to);
+            }
+        }
+
         /** The version of the object that a replica had; {@link Version#NONE} for none. */
         public record Heard(NodeId replica, Version version) {}
 

@@ -82,10 +82,6 @@ public record States(
         return changes.isEmpty();
     }
 
-    public States withoutValues() {
-        return new States(changes, leases, timeouts, List.of(), gaps);
-    }
-
     /** Whether the nodes were watched all through this time. */
     public boolean covers(Interval time) {
         return gaps.stream()

@@ -38,7 +38,7 @@ export class ClusterParties {
     const timeout = look === 'down' || !draws('timers') ? null : inside.timeout(party, at);
     const held = this.held(party, at);
     const shown = held.filter(one => !inside.objects.has(key) || one.name === key);
-    const objects = shown.map(one => one.name + ' = ' + one.value);
+    const objects = shown.map(one => one.name + (film.briefs.has(one.value) ? ': ' + film.briefs.get(one.value) : ' = ' + one.value));
     return {
       party, client, log, objects,
       keys: held.length,
@@ -184,7 +184,11 @@ export class ClusterParties {
     }
     const result = film.word(operations.result[row]);
     if (operations.kind[row] === Access.READ) {
-      return result === NIL ? 'found no value' : (operations.mark[row] === Mark.OLD && operations.stale[row] === 1 ? 'got old ' : 'got ') + result;
+      const old = operations.mark[row] === Mark.OLD && operations.stale[row] === 1;
+      if (film.briefs.has(result)) {
+        return (old ? 'old read: ' : 'read: ') + film.briefs.get(result);
+      }
+      return result === NIL ? 'found no value' : (old ? 'got old ' : 'got ') + result;
     }
     return '✓ ' + (result || call);
   }

@@ -77,6 +77,8 @@ export class Film {
     this.log = recorded.log;
     this.again = recorded.again;
     this.interior = recorded.interior;
+    /** @type {!Map<string, string>} for a long set or list, whether it has the item of the story */
+    this.briefs = new Map(recorded.briefs.map(one => [this.word(one.text), this.word(one.brief)]));
     /** @type {?} what {@code interiorOf} has made of it */
     this.inside = null;
     /** @type {?function(number, boolean)} shows a step of its story */
@@ -205,7 +207,7 @@ export class Film {
     const result = this.operations.result[row];
     const text = !ends ? this.word(this.messages.type[message])
       : this.operations.kind[row] === Access.READ && result !== NONE ? this.word(result) : 'done';
-    return text.length > 28 ? text.slice(0, 26) + '…' : text; // a large set would cover the nodes
+    return this.briefs.get(text) ?? (text.length > 28 ? text.slice(0, 26) + '…' : text); // a large set would cover the nodes
   }
 
   /** The first and the last event of each message, and of each operation by its row. */

@@ -53,6 +53,7 @@ export function upgradedFilm(data) {
     ?? operations.outcome.map(word => text(word) === 'ok' ? NONE : number(text(word) === 'fail' ? 'failed' : 'no result'));
   data.messages.answer = data.messages.answer ?? answers(data, number('done'));
   data.log = data.log ?? [];
+  data.briefs = data.briefs ?? [];
   data.interior.timeouts = data.interior.timeouts ?? [];
   data.parties = data.parties.map(party => ({ shard: '', region: '', ...party }));
   if (data.events.stops === undefined) {

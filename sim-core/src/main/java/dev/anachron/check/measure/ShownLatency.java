@@ -43,6 +43,11 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
                 : quantiles.at(percentile.perMille() / 10.0);
     }
 
+    /** Whether it is no p99 of too few requests. */
+    public boolean exists() {
+        return !Percentile.P99.equals(measure.percentile()) || account.sent().hasP99();
+    }
+
     public String statistic() {
         return measure.statistic();
     }

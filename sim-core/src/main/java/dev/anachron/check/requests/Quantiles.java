@@ -122,9 +122,23 @@ public final class Quantiles {
         return at(50);
     }
 
-    /** With fewer than 100 samples, the p99 is only the greatest one. */
+    /** Whether a percentile is more than the greatest of this many samples: a p99 needs 100. Tables and charts show no other. */
+    public static boolean exists(double percentile, double samples) {
+        return samples * (100 - percentile) >= 100 - 1e-6;
+    }
+
     public boolean hasP99() {
-        return count() >= 100;
+        return exists(99, count());
+    }
+
+    /** The name under which readers get {@link #p99}: with too few samples, it is the maximum. */
+    public String tailName() {
+        return hasP99() ? "p99" : "max";
+    }
+
+    /** {@code p99 14.2 ms}, or {@code max 14.2 ms}. */
+    public String tailText() {
+        return tailName() + " " + p99().text();
     }
 
     public Sample p99() {

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.raft;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.raft.RaftTimer.AnswerReads;
 import dev.anachron.spi.Fact;
@@ -52,13 +53,13 @@ final class Reads {
                         && mayServeUnderLease(leader));
     }
 
-    void answer(Request request, ReadBasis how, Outbox out) {
+    void answer(Request request, Described how, Outbox out) {
         Store.Cell cell = server.replica.read(request.command().key());
         answer(request, cell, server.replica.applied(), how, out);
     }
 
     /** Answers with a copy that reflects the log up to {@code applied}. */
-    void answer(Request request, Store.Cell cell, Version applied, ReadBasis how, Outbox out) {
+    void answer(Request request, Store.Cell cell, Version applied, Described how, Outbox out) {
         out.note(new Fact.Served(request.client(), request.serial(), how));
         out.reply(request, request.done(cell.value(), cell.version(), applied));
     }
@@ -143,15 +144,15 @@ final class Reads {
                 && leader.reads.holdsLease(server.leaseNowNanos());
     }
 
-    private ReadBasis lease(Leader leader) {
-        return new ReadBasis.Lease(
+    private Described lease(Leader leader) {
+        return new Fact.Served.UnderLease(new ReadBasis.Lease(
                 leader.reads.leaseUntilNanos(),
                 server.leaseNowNanos(),
-                server.settings.leaseByWallClock());
+                server.settings.leaseByWallClock()));
     }
 
-    private ReadBasis leaseOnArrival(Leader leader) {
-        return new ReadBasis.LeaseOnArrival(
-                server.leaseNowNanos() - leader.reads.batchOpenedNanos());
+    private Described leaseOnArrival(Leader leader) {
+        return new Fact.Served.UnderLease(new ReadBasis.LeaseOnArrival(
+                server.leaseNowNanos() - leader.reads.batchOpenedNanos()));
     }
 }

@@ -33,9 +33,14 @@ public record ClientGroups(List<String> names) {
                 .toList());
     }
 
-    /** Colours tell groups apart. With only one group they are free for this usual meaning. */
+    /** Colours tell groups apart. With only one group they are free for this usual meaning. Merged groups have none. */
     public Role colour(String group, Role usual) {
-        return names.size() == 1 ? usual : COLOURS.get(names.indexOf(group) % COLOURS.size());
+        if (names.size() == 1) {
+            return usual;
+        }
+        return names.contains(group)
+                ? COLOURS.get(names.indexOf(group) % COLOURS.size())
+                : Role.MARK;
     }
 
     /** {@code tokyo: read}, or only the words if there is one group. */

@@ -20,6 +20,7 @@ import dev.anachron.report.DescriptionParts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Comparator;
@@ -90,11 +91,11 @@ public record Decisive(long atNanos, String words) {
         List<Long> times = Stream.concat(
                         momentsNanos.stream(), Stream.of(judged.run().simulatedNanos()))
                 .toList();
-        // A value that was reported before a gap may be long gone; the facts have no gaps.
+        // A role or value that was reported before a gap may be long gone; the facts have no gaps.
         Run run = judged.run();
         boolean watched =
                 momentsNanos.stream().allMatch(at -> run.states().covers(new Interval(at, at)));
-        return StatesAtMoment.of(watched ? run : run.with(run.states().withoutValues()), times)
+        return StatesAtMoment.of(watched ? run : run.with(States.NONE), times)
                 .subList(0, times.size() - 1);
     }
 

@@ -23,12 +23,11 @@ public final class PercentileLines {
     /** {@code read median 8.2 ms} and {@code read p99 over 300 ms}, each at its height. */
     public static Series labels(Quantiles quantiles, String subject, Role role, Unit unit) {
         Sample median = quantiles.median();
-        Sample p99 = quantiles.p99();
+
         Series.Label typical =
                 new Series.Label(unit.of(median.nanos()), subject + " median " + median.text());
         Series.Label tail = new Series.Label(
-                unit.of(p99.nanos()),
-                subject + (quantiles.hasP99() ? " p99 " : " max ") + p99.text());
+                unit.of(quantiles.p99().nanos()), subject + " " + quantiles.tailText());
         return new Series.Labels("", role, List.of(tail, typical));
     }
 

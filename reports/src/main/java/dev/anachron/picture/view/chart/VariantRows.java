@@ -29,16 +29,26 @@ public final class VariantRows {
     private long leastNanos = Long.MAX_VALUE;
     private long mostNanos;
 
+    /** The distance of one of a lane's rows from its middle. */
+    public static double offset(int row, int rows, int lanes) {
+        return (row - (rows - 1) / 2.0) * Math.min(1.3 * lanes / MOST_ROWS, 0.85 / rows);
+    }
+
     /** Adds an entry to the legend, unless it is there. */
     public void key(Series key) {
         keys.putIfAbsent(key.name(), key);
     }
 
-    /** Adds a line from the median to p99 at this height of the lanes. */
+    /** Adds a line from the median to p99, or else to the maximum, at this height of the lanes. */
     public void range(double y, Role role, Quantiles quantiles) {
         line(y, role, Series.Pen.FULL, quantiles.median(), quantiles.p99());
         mark(y, role, quantiles.median(), "median", Shape.CIRCLE);
-        mark(y, role, quantiles.p99(), "p99", Shape.DIAMOND);
+        mark(
+                y,
+                role,
+                quantiles.p99(),
+                quantiles.tailName(),
+                quantiles.hasP99() ? Shape.DIAMOND : Shape.SQUARE);
     }
 
     /** Continues a line with dashes, to another estimate of p99. */

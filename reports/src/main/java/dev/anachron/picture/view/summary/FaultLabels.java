@@ -32,22 +32,11 @@ final class FaultLabels {
         }
     }
 
-    /** Whether the fault stops a party. */
-    static boolean stops(Film.Fault fault) {
-        return fault.type() == FaultType.PAUSE
-                || fault.type() == FaultType.CRASH
-                || fault.type() == FaultType.POWER_CUT;
-    }
-
-    /** The state of a party that the fault stops. */
-    static String state(Film.Fault fault) {
-        return fault.type() == FaultType.PAUSE ? "paused" : "down";
-    }
-
     /** {@code c1 paused}, {@code network cut}. */
     String name(Film.Fault fault) {
         return switch (fault.type()) {
-            case PAUSE, CRASH -> stopped(fault) + " " + state(fault);
+            case PAUSE -> stopped(fault) + " paused";
+            case CRASH -> stopped(fault) + " down";
             case PARTITION -> link(fault).orElse(isOneWay(fault) ? "one-way cut" : "network cut");
             case DELAY, SLOWNESS -> or(fault, "slow network");
             case DISK -> or(fault, "disk fault");
@@ -104,10 +93,7 @@ final class FaultLabels {
     String text(Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
         return name(fault)
-                + (length == 0
-                                || fault.type() == FaultType.DELAY
-                                || fault.type() == FaultType.CLOCK
-                                || fault.type() == FaultType.GARBAGE_COLLECTION
+                + (length == 0 || fault.type() == FaultType.DELAY || fault.type() == FaultType.CLOCK
                         ? ""
                         : " for " + span(length));
     }

@@ -13,6 +13,7 @@ import dev.anachron.player.HeldValues;
 import dev.anachron.player.NodeStates;
 import dev.anachron.player.Numbers;
 import dev.anachron.player.Recording;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -127,6 +128,37 @@ final class FilmRecords {
 
     List<DrawnOperation> calls() {
         return calls;
+    }
+
+    List<Recording.Stop> stops(int party) {
+        return recording.stops().stream().filter(stop -> stop.party() == party).toList();
+    }
+
+    /** The faults as pictures show them: a garbage collector does harm only during its pauses. */
+    List<Film.Fault> faults() {
+        Stream<Film.Fault> pauses = recording.stops().stream()
+                .filter(stop ->
+                        stop.fault() >= 0 && collectsGarbage(film.faults().get(stop.fault())))
+                .map(this::asFault);
+        return Stream.concat(film.faults().stream().filter(one -> !collectsGarbage(one)), pauses)
+                .toList();
+    }
+
+    private static boolean collectsGarbage(Film.Fault fault) {
+        return fault.type() == FaultType.GARBAGE_COLLECTION;
+    }
+
+    private Film.Fault asFault(Recording.Stop pause) {
+        Film.Fault collector = film.faults().get(pause.fault());
+        return new Film.Fault(
+                pause.fromNanos(),
+                Math.min(pause.toNanos(), film.endNanos()),
+                collector.what(),
+                FaultType.PAUSE,
+                false,
+                List.of(pause.party()),
+                collector.bit(),
+                collector.number());
     }
 
     /** The operations of some clients in the whole run, of which a long film has only an excerpt. */

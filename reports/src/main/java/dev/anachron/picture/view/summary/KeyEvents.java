@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -11,6 +10,7 @@ import dev.anachron.explain.Step;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
+import dev.anachron.player.StoryItem;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -145,19 +145,13 @@ record KeyEvents(
     String item(FilmRecords.Held held) {
         return calls.stream()
                 .filter(one -> one.id() == subject.wrong() || one.id() == subject.missed())
-                .flatMap(one -> item(one.command()).stream())
+                // The order of a list matters, too.
+                .filter(one -> !(one.command() instanceof Command.Append))
+                .flatMap(one -> StoryItem.of(one.command()).stream())
                 .findFirst()
+                .map(StoryItem::item)
                 .map(item -> (held.values().has(item) ? "" : "no ") + item.text())
                 .orElse(Captions.brief(held.values().values(), held.value()));
-    }
-
-    private static Optional<Value> item(Command command) {
-        if (command instanceof Command.Insert insert) {
-            return Optional.of(insert.item());
-        }
-        return command instanceof Command.Remove remove
-                ? Optional.of(remove.item())
-                : Optional.empty();
     }
 
     /** The object of the story; empty for none. */

@@ -5,6 +5,7 @@ import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
@@ -13,15 +14,21 @@ import dev.anachron.player.Film;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Draws on an axis that has the whole run. */
 record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 320;
 
-    /** Among more faults, a name stays above its own, or it would seem to name another. */
+    /** Among more faults, a name keeps clear of the others, or it would seem to name them. */
     private static final int FEW_FAULTS = 2;
+
+    private static final String GAP = "\u00a0\u00a0";
 
     static final double FAULT_Y = 18;
 
@@ -56,34 +63,69 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         canvas.line(Styles.FAULT_STRIPES, line);
     }
 
-    /** Draws faults above everything else, with as many names as there is space for. */
+    /** Draws faults above everything else, with as many names as there is space for. The first faults get that space first. */
     void drawFaults(List<Film.Fault> faults) {
-        // Names that stand side by side would read as one.
-        String gap = faults.size() > 1 ? "\u00a0\u00a0" : "";
-        FaultLabels labels = new FaultLabels(film);
-        BitSet taken = new BitSet();
+        BitSet upper = new BitSet();
+        BitSet all = new BitSet();
         for (Film.Fault fault : faults) {
             // Stripes that touch would look like one fault, so the later one is set lower.
-            int from = (int) x(fault.atNanos());
-            int to = Math.max(from, (int) x(Math.min(fault.untilNanos(), film.endNanos()))) + STEP;
-            int next = taken.nextSetBit(from);
-            boolean free = next < 0 || next >= to;
+            boolean free = upper.get(from(fault), to(fault) + STEP).isEmpty();
             if (free) {
-                taken.set(from, to);
+                upper.set(from(fault), to(fault) + STEP);
             }
+            all.set(from(fault), to(fault) + 1);
             drawFault(fault, free ? FAULT_Y : FAULT_Y + STEP);
-            canvas.label(
-                    Styles.BOLD,
-                    Anchor.MIDDLE,
-                    (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
-                    10.5,
-                    Label.Reach.sideways(
-                            faults.size() > FEW_FAULTS ? (to - from) / 2.0 + STEP : NAME_REACH),
-                    gap + labels.text(fault) + gap,
-                    gap + labels.name(fault),
-                    gap + fault.type().noun(),
-                    "");
         }
+        if (faults.size() <= FEW_FAULTS) {
+            // Names that stand side by side would read as one.
+            String gap = faults.size() > 1 ? GAP : "";
+            faults.forEach(fault -> drawNames(
+                    List.of(fault),
+                    (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
+                    Label.Reach.sideways(NAME_REACH),
+                    gap));
+            return;
+        }
+        // Faults that overlap share a label, since it is above all of them.
+        Map<Integer, List<Film.Fault>> byStart = new LinkedHashMap<>();
+        faults.forEach(fault -> byStart.computeIfAbsent(
+                        all.previousClearBit(from(fault)) + 1, unused -> new ArrayList<>())
+                .add(fault));
+        byStart.forEach((start, overlapping) -> {
+            int end = all.nextClearBit(start);
+            double before = Math.max(0, all.previousSetBit(start - 1));
+            double after = all.nextSetBit(end) < 0 ? right : all.nextSetBit(end);
+            Box room = new Box(before, 0, after - before, FAULT_Y);
+            drawNames(
+                    overlapping,
+                    (start + end) / 2.0,
+                    new Label.Reach((end - start) / 2.0 + STEP, 0, room),
+                    GAP);
+        });
+    }
+
+    private void drawNames(List<Film.Fault> faults, double x, Label.Reach reach, String gap) {
+        FaultLabels labels = new FaultLabels(film);
+        Function<Function<Film.Fault, String>, String> joined =
+                name -> faults.stream().map(name).distinct().collect(Collectors.joining(", "));
+        canvas.label(
+                Styles.BOLD,
+                Anchor.MIDDLE,
+                x,
+                10.5,
+                reach,
+                gap + joined.apply(labels::text) + gap,
+                gap + joined.apply(labels::name),
+                gap + joined.apply(fault -> fault.type().noun()),
+                "");
+    }
+
+    private int from(Film.Fault fault) {
+        return (int) x(fault.atNanos());
+    }
+
+    private int to(Film.Fault fault) {
+        return Math.max(from(fault), (int) x(Math.min(fault.untilNanos(), film.endNanos())));
     }
 
     void drawLine(double y) {

@@ -12,10 +12,13 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.FilmRecords.Held;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
 import dev.anachron.player.Film;
+import dev.anachron.player.Recording.Stop;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,13 +141,13 @@ final class StateBars {
     /** Draws the times in which a party is down or paused. */
     private void drawStops(int panel, int party) {
         Panel one = axis.panels().get(panel);
-        for (Film.Fault fault : stops(party)) {
-            if (acts(fault, one.fromNanos(), one.toNanos())) {
-                double from = axis.x(panel, fault.atNanos());
-                double to = axis.x(panel, fault.untilNanos());
+        for (Stop stop : records.stops(party)) {
+            if (acts(stop, one.fromNanos(), one.toNanos())) {
+                double from = axis.x(panel, stop.fromNanos());
+                double to = axis.x(panel, stop.toNanos());
                 Ruler.drawStripes(canvas, Segment.level(from, to, lanes.of(party)), "");
                 covered.computeIfAbsent(party, unused -> new ArrayList<>());
-                String word = FaultLabels.state(fault);
+                String word = stop.paused() ? "paused" : "down";
                 if (to - from > Styles.BOLD.width(word)) {
                     canvas.text(
                             Styles.NOTE, Anchor.MIDDLE, (from + to) / 2, lanes.of(party) - 8, word);
@@ -212,6 +215,7 @@ final class StateBars {
                 drawBar(
                         state,
                         late(party, from, cuts.get(next)),
+                        usesLease(party, from, cuts.get(next)),
                         axis.x(panel, from),
                         axis.x(panel, cuts.get(next)),
                         party,
@@ -271,7 +275,8 @@ final class StateBars {
                 cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
             }
         }
-        stops(party).forEach(fault -> cuts.addAll(List.of(fault.atNanos(), fault.untilNanos())));
+        records.stops(party)
+                .forEach(stop -> cuts.addAll(List.of(stop.fromNanos(), stop.toNanos())));
         for (Film.Tenure tenure : records.film().tenures()) {
             if (tenure.party() == party) {
                 cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
@@ -400,13 +405,11 @@ final class StateBars {
     }
 
     private boolean isStopped(int party, long fromNanos, long toNanos) {
-        return stops(party).stream().anyMatch(fault -> acts(fault, fromNanos, toNanos));
+        return records.stops(party).stream().anyMatch(stop -> acts(stop, fromNanos, toNanos));
     }
 
-    private List<Film.Fault> stops(int party) {
-        return records.film().faults().stream()
-                .filter(fault -> FaultLabels.stops(fault) && fault.parties().contains(party))
-                .toList();
+    private static boolean acts(Stop stop, long fromNanos, long toNanos) {
+        return stop.fromNanos() < toNanos && stop.toNanos() > fromNanos;
     }
 
     private static boolean acts(Film.Fault fault, long fromNanos, long toNanos) {
@@ -421,8 +424,25 @@ final class StateBars {
                 .orElse("");
     }
 
+    /** Whether the story tells of an answer that the node gave under its lease in this time. */
+    private boolean usesLease(int party, long fromNanos, long toNanos) {
+        return keyEvents
+                .claims(Step.Answered.class)
+                .anyMatch(one -> records.party(one.server().name()) == party
+                        && fromNanos <= one.atNanos()
+                        && one.atNanos() < toNanos
+                        && one.served() != null
+                        && one.served().how() instanceof Fact.Served.UnderLease);
+    }
+
     private void drawBar(
-            State state, String late, double from, double to, int party, boolean stopped) {
+            State state,
+            String late,
+            boolean usesLease,
+            double from,
+            double to,
+            int party,
+            boolean stopped) {
         box(party, state.standing().style(), from, to, "");
         if (stopped) {
             return; // the sign for the fault takes this place
@@ -433,8 +453,14 @@ final class StateBars {
                 state.standing() == Standing.LEADS
                         ? Styles.ON_DARK
                         : wrong ? Styles.ERROR.and(Styles.ON_LIGHT) : Styles.ON_LIGHT);
-        for (String text :
-                texts(state, value, late, keyEvents.key().equals(Command.Acquire.ELECTION))) {
+        List<String> texts = new ArrayList<>();
+        if (usesLease) {
+            texts.add(TitleWords.joined(
+                    "trusts its lease", ", ", value.isEmpty() ? "" : "has " + value));
+            texts.addAll(List.of("trusts its lease", "lease"));
+        }
+        texts.addAll(texts(state, value, late, keyEvents.key().equals(Command.Acquire.ELECTION)));
+        for (String text : texts) {
             double spare = to - from - lettering.width(text) - 8;
             if (spare > 0) {
                 canvas.label(

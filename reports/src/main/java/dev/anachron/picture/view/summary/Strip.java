@@ -114,7 +114,7 @@ final class Strip {
                 ? window
                 : WHOLE_RUN;
         String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
-        ruler.drawFaults(records.film().faults().stream()
+        ruler.drawFaults(records.faults().stream()
                 .sorted(Comparator.comparing(fault -> !told.test(fault)))
                 .toList());
         drawAnswers(bottom(), counted);
@@ -131,7 +131,7 @@ final class Strip {
 
     /** Draws a small picture without text: faults above answers. */
     void drawBare() {
-        records.film().faults().forEach(fault -> ruler.drawFault(fault, 4));
+        records.faults().forEach(fault -> ruler.drawFault(fault, 4));
         drawMarks(BARE, WHOLE_RUN);
     }
 

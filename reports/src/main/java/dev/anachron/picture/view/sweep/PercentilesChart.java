@@ -2,6 +2,7 @@ package dev.anachron.picture.view.sweep;
 
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.requests.Quantiles;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -91,7 +92,8 @@ final class PercentilesChart {
                 ends.add(new Series.Point(line.get(line.size() - 1), true, ""));
             }
             if (Double.isInfinite(millis)
-                    || sums.count() / sums.runs() < percentile.fewestSamples()) {
+                    || !Quantiles.exists(
+                            percentile.perMille() / 10.0, sums.count() / (double) sums.runs())) {
                 break;
             }
             line.add(new Vertex(percentile.perMille() / 10.0, millis));

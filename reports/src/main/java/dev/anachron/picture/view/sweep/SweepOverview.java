@@ -109,7 +109,7 @@ public final class SweepOverview {
         if (!latencies("p50").isEmpty()) {
             rows.add(List.of(
                     figure("median latency", latencies("p50")),
-                    figure("p99 latency", latencies("p99"))));
+                    figure(tailTitle(), latencies("p99"))));
         }
         List<Figure> consistency = new ArrayList<>();
         if (!sources("stale-share", "reads").isEmpty()) {
@@ -136,6 +136,17 @@ public final class SweepOverview {
                             : List.of(outage));
         }
         return rows;
+    }
+
+    private String tailTitle() {
+        List<Estimate> tails = latencies("p99").stream()
+                .flatMap(source -> lines.stream().flatMap(line -> estimates(source, line).stream()))
+                .filter(one -> one.measured() > 0)
+                .toList();
+        if (tails.stream().noneMatch(Estimate::lacksP99)) {
+            return "p99 latency";
+        }
+        return tails.stream().allMatch(Estimate::lacksP99) ? "max latency" : "p99 or max latency";
     }
 
     private List<Source> outages() {

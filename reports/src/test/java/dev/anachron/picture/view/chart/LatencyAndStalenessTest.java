@@ -220,7 +220,7 @@ class LatencyAndStalenessTest {
         assertThat(FigureText.of(comparison
                         .draw(SampleRuns.report(near, far, outage(HUNDRED_PER_SECOND)))
                         .orElseThrow()))
-                .contains("2 \"read: median 2 ms, p99 over 400 ms; 10 timed out\"");
+                .contains("2 \"read median 2 ms, p99 over 400 ms; 10 timed out\"");
         assertThat(comparison.draw(SampleRuns.report(near))).isEmpty();
     }
 
@@ -236,7 +236,7 @@ class LatencyAndStalenessTest {
                                 SampleRuns.report(steady("weak", 1), outage(new Pace.Scripted())))
                         .orElseThrow()))
                 .startsWith("title: Staleness by variant\n")
-                .contains("33% stale: median 1.5 s, p99 1.5 s", " stale; 10 timed out");
+                .contains("33.3 % stale: median 1.5 s, max 1.5 s", " stale; 10 timed out");
         String median = SampleStaleness.busyDistribution().guides().get(0).label();
         assertThat(median).startsWith("stale reads: median");
         assertThat(FigureText.of(SampleStaleness.busy())).contains(median);

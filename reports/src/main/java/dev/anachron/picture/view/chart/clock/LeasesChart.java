@@ -1,8 +1,12 @@
 package dev.anachron.picture.view.chart.clock;
 
+import dev.anachron.base.BinarySearch;
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
@@ -11,16 +15,23 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.timeline.HoldSpan;
 import dev.anachron.report.Judged;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeState;
 import dev.anachron.trace.Clocks;
+import dev.anachron.trace.States;
 import dev.anachron.trace.States.Leased;
 import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A lane for each lease, with bars for the times in which its holder relied on it. */
 public final class LeasesChart extends AbstractChart implements Chart {
@@ -42,7 +53,8 @@ public final class LeasesChart extends AbstractChart implements Chart {
      *
      * @param rightfulNanos the end that it would have had if its holder's clock had been right
      *     since the last renewal
-     * @param untilNanos the time at which its holder's clock showed the end
+     * @param untilNanos the time at which its holder's clock showed the end, or its holder's last use of it
+     *     if that came later
      */
     private record Held(long fromNanos, long rightfulNanos, long untilNanos) {
         boolean lasts(long atNanos) {
@@ -53,15 +65,21 @@ public final class LeasesChart extends AbstractChart implements Chart {
             return new Held(
                     fromNanos, Math.min(rightfulNanos, atNanos), Math.min(untilNanos, atNanos));
         }
+
+        Held usedAt(long atNanos) {
+            return new Held(fromNanos, rightfulNanos, Math.max(untilNanos, atNanos));
+        }
     }
+
+    private record Grant(NodeId client, long token) {}
 
     public LeasesChart() {
         super(
                 "leases",
                 "Who relied on a lease",
                 "Each bar is a time during which a node or client relied on a lease, or on a promise with an"
-                        + " end, by its own clock. Where the bar turns orange, a clock that was right would have"
-                        + " shown the end already; where a thin one follows, not yet.");
+                        + " end, by its own clock. Where the bar turns orange, the lease was over, but its holder"
+                        + " went on. A thin bar follows if a wrong clock showed the end too early.");
     }
 
     /** None, since the page has bars of its own. */
@@ -82,6 +100,7 @@ public final class LeasesChart extends AbstractChart implements Chart {
         List<Span> rightful = new ArrayList<>();
         List<Span> longer = new ArrayList<>();
         List<Span> shorter = new ArrayList<>();
+        List<Span> unknown = new ArrayList<>();
         int lane = 0;
         for (List<Held> all : leases.values()) {
             for (Held held : all) {
@@ -93,6 +112,12 @@ public final class LeasesChart extends AbstractChart implements Chart {
                     shorter.add(OverTime.span(lane, until, held.rightfulNanos(), ""));
                 }
             }
+            for (Interval gap : run.states().gaps()) {
+                if (gap.fromNanos() < run.simulatedNanos()) {
+                    long until = Math.min(gap.toNanos(), run.simulatedNanos());
+                    unknown.add(OverTime.span(lane, gap.fromNanos(), until, ""));
+                }
+            }
             lane++;
         }
         List<Series> series = new ArrayList<>();
@@ -100,8 +125,8 @@ public final class LeasesChart extends AbstractChart implements Chart {
         series.addAll(Series.withMarks(
                 new Series.Spans(
                         "longer than it lasts", Role.VIOLATION, Series.Height.FULL, longer),
-                new Series.Spans(
-                        "over too early", Role.INDETERMINATE, Series.Height.THIN, shorter)));
+                new Series.Spans("over too early", Role.INDETERMINATE, Series.Height.THIN, shorter),
+                new Series.Spans("not recorded", Role.FAINT, Series.Height.THIN, unknown)));
         return OverTime.figure(
                 run,
                 heading(judged, leases.isEmpty(), longer.size(), shorter.size()),
@@ -113,13 +138,17 @@ public final class LeasesChart extends AbstractChart implements Chart {
         Clocks clocks = new Clocks();
         run.trace().of(ClockChanged.class).forEach(clocks::take);
         Map<Name, List<Held>> leases = new TreeMap<>();
+        Set<Name> backing = new TreeSet<>();
         for (Leased leased : run.states().leases()) {
-            List<Held> all = leases.computeIfAbsent(
-                    new Name(leased.node(), leased.name()), unused -> new ArrayList<>());
+            Name name = new Name(leased.node(), leased.name());
+            List<Held> all = leases.computeIfAbsent(name, unused -> new ArrayList<>());
             Held last = all.isEmpty() ? null : all.get(all.size() - 1);
             boolean lasts = last != null && last.lasts(leased.atNanos());
             NodeState.Lease lease = leased.lease();
             if (lease != null) {
+                if (lease.backing()) {
+                    backing.add(name);
+                }
                 Held renewed = held(leased, lease, clocks);
                 if (last != null && lasts) {
                     all.set(
@@ -136,7 +165,51 @@ public final class LeasesChart extends AbstractChart implements Chart {
             }
         }
         leases.values().forEach(all -> all.replaceAll(held -> held.cutAt(run.simulatedNanos())));
+        for (Noted answer : run.trace().events().noted(Fact.Served.class)) {
+            if (((Fact.Served) answer.fact()).how() instanceof Fact.Served.UnderLease) {
+                leases.forEach((name, all) -> {
+                    if (name.holder().equals(answer.node()) && !backing.contains(name)) {
+                        extend(all, answer.atNanos(), run.states());
+                    }
+                });
+            }
+        }
+        leases.putAll(ofLateClients(run));
         return leases;
+    }
+
+    /** The lanes of the clients that sent a write after the service had ended their lock. */
+    private static Map<Name, List<Held>> ofLateClients(Run run) {
+        Map<Grant, Long> lastWrites = new HashMap<>();
+        for (Operation one : run.history().operations()) {
+            if (one.command() instanceof Command.Write write
+                    && write.token() != Command.Write.NO_TOKEN) {
+                lastWrites.merge(
+                        new Grant(one.client(), write.token()), one.invokedNanos(), Math::max);
+            }
+        }
+        Map<Name, List<Held>> lanes = new TreeMap<>();
+        for (HoldSpan hold : HoldSpan.of(run.trace(), run.simulatedNanos())) {
+            long end = hold.span().toNanos();
+            lanes.computeIfAbsent(new Name(hold.client(), hold.lock()), unused -> new ArrayList<>())
+                    .add(new Held(hold.span().fromNanos(), end, end)
+                            .usedAt(lastWrites.getOrDefault(
+                                    new Grant(hold.client(), hold.token()), end)));
+        }
+        lanes.values()
+                .removeIf(all ->
+                        all.stream().allMatch(held -> held.untilNanos() == held.rightfulNanos()));
+        return lanes;
+    }
+
+    /** A use belongs to the last lease before it, unless a renewal may have gone unrecorded. */
+    private static void extend(List<Held> all, long usedNanos, States states) {
+        int last = BinarySearch.firstIndex(all, held -> held.fromNanos() > usedNanos) - 1;
+        if (last >= 0
+                && !all.get(last).lasts(usedNanos)
+                && states.covers(new Interval(all.get(last).untilNanos(), usedNanos))) {
+            all.set(last, all.get(last).usedAt(usedNanos));
+        }
     }
 
     private static Held held(Leased leased, NodeState.Lease lease, Clocks clocks) {

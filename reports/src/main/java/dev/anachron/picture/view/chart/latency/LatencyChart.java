@@ -12,12 +12,16 @@ import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
+import dev.anachron.report.RequestGroups;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** A mark for each operation at its invocation, at the height of its latency. */
 public final class LatencyChart extends AbstractChart implements Chart {
+    /** Each row has two labels beside the plot. */
+    private static final int ROWS_AT_MOST = 12;
+
     public LatencyChart() {
         super(
                 "latency",
@@ -36,21 +40,24 @@ public final class LatencyChart extends AbstractChart implements Chart {
         ClientGroups groups = ClientGroups.of(variants);
         LatencyMarks marks = LatencyMarks.of(judged, variants, groups);
         List<Series> series = new ArrayList<>(marks.series(groups.names()));
-        for (String group : groups.names()) {
-            RequestAccount.of(judged.dossier(), group).stream()
-                    .filter(RequestAccount::measured)
-                    .forEach(one -> series.add(PercentileLines.labels(
-                            one.sent(),
-                            groups.label(group, one.kind().noun()),
-                            groups.colour(group, KindStyles.role(one.kind())),
-                            Unit.MILLIS)));
+        RequestGroups numbered =
+                RequestGroups.ofChart(variants, some -> some.rows(judged).size() <= ROWS_AT_MOST);
+        for (RequestGroups.Row row : numbered.rows(judged)) {
+            RequestAccount one = row.requests();
+            if (one.measured()) {
+                series.add(PercentileLines.labels(
+                        one.sent(),
+                        numbered.label(judged, row.group(), one.kind().noun()),
+                        groups.colour(row.group(), KindStyles.role(one.kind())),
+                        Unit.MILLIS));
+            }
         }
         List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
         return new Figure(
                 heading(
                         TitleWords.namedAmong(judged, variants),
                         Waits::isLatency,
-                        new LatencyDetails(judged, kinds).details(),
+                        new LatencyDetails(judged, kinds).details(numbered),
                         kinds.isEmpty() ? "no operation returned" : ""),
                 marks.x(),
                 marks.y(),

@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Digits;
-import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Figure;
@@ -12,66 +11,67 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.RequestGroups;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The median and p99 of each kind of operation in each variant. */
+/** The median and p99 of each row of the table of requests. */
 public final class LatencyComparison extends AbstractChart implements Comparison {
-
-    /** The operations of one kind in a variant. */
-    private record Row(int lane, RequestAccount latencies) {}
 
     public LatencyComparison() {
         super(
                 "latency-by-variant",
                 "Latency by variant",
-                "Each line reaches from the median to the 99th percentile (p99). Operations without a"
-                        + " result count as the slowest. Dashes lead to the p99 that also counts the requests"
-                        + " that waiting clients never sent.");
+                "Each line reaches from the median to the 99th percentile (p99), or with fewer than 100"
+                        + " requests to the maximum. Operations without a result count as the slowest. Dashes"
+                        + " also count the requests that waiting clients never sent.");
     }
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<Row> rows = new ArrayList<>();
-        int lanes = 0;
-        for (Judged judged : report.variants()) {
-            List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
-            if (Math.max(1, kinds(rows, kinds).size()) * (lanes + 1) > VariantRows.MOST_ROWS) {
-                break;
-            }
-            for (RequestAccount one : kinds) {
-                rows.add(new Row(lanes, one));
-            }
-            lanes++;
-        }
-        if (lanes < 2 || rows.stream().noneMatch(row -> row.latencies.measured())) {
+        List<Judged> variants = report.variants();
+        RequestGroups groups = RequestGroups.ofChart(
+                variants,
+                some -> height(some, variants) * variants.size() <= VariantRows.MOST_ROWS);
+        int height = height(groups, variants);
+        int lanes = Math.min(variants.size(), VariantRows.MOST_ROWS / height);
+        List<RequestAccount> all = variants.stream()
+                .limit(lanes)
+                .flatMap(judged -> groups.rows(judged).stream())
+                .map(RequestGroups.Row::requests)
+                .toList();
+        if (lanes < 2 || all.stream().noneMatch(RequestAccount::measured)) {
             return Optional.empty();
         }
-        List<OperationKind> kinds = kinds(rows, List.of());
         VariantRows chart = new VariantRows();
-        kinds.forEach(kind -> chart.key(
-                new Series.Ways(kind.noun(), KindStyles.role(kind), Series.Pen.FULL, List.of())));
-        double gap = Math.min(lanes / (double) VariantRows.MOST_ROWS * 1.3, 0.85 / kinds.size());
-        for (Row row : rows) {
-            double offset = kinds.indexOf(row.latencies.kind()) - (kinds.size() - 1) / 2.0;
-            add(chart, row.lane + offset * gap, row.latencies);
-        }
-
-        return Optional.of(chart.figure(this, report, lanes, "latency", ""));
-    }
-
-    private static List<OperationKind> kinds(List<Row> rows, List<RequestAccount> more) {
-        return Stream.concat(rows.stream().map(Row::latencies), more.stream())
+        all.stream()
                 .map(RequestAccount::kind)
-                .distinct()
                 .sorted()
-                .toList();
+                .forEach(kind -> chart.key(new Series.Ways(
+                        kind.noun(), KindStyles.role(kind), Series.Pen.FULL, List.of())));
+        for (int lane = 0; lane < lanes; lane++) {
+            Judged judged = variants.get(lane);
+            List<RequestGroups.Row> rows = groups.rows(judged);
+            for (int i = 0; i < rows.size(); i++) {
+                RequestAccount one = rows.get(i).requests();
+                add(
+                        chart,
+                        lane + VariantRows.offset(i, rows.size(), lanes),
+                        groups.label(judged, rows.get(i).group(), one.kind().noun()),
+                        one);
+            }
+        }
+        return Optional.of(chart.figure(this, report, lanes, "latency", groups.note()));
     }
 
-    private static void add(VariantRows chart, double y, RequestAccount one) {
+    /** The rows in the fullest lane. */
+    private static int height(RequestGroups groups, List<Judged> variants) {
+        return variants.stream().mapToInt(one -> groups.rows(one).size()).reduce(1, Math::max);
+    }
+
+    private static void add(VariantRows chart, double y, String name, RequestAccount one) {
         Role role = KindStyles.role(one.kind());
         List<String> parts = new ArrayList<>();
         if (one.measured()) {
@@ -81,7 +81,7 @@ public final class LatencyComparison extends AbstractChart implements Comparison
                         y, role, sent.p99(), one.due().p99(), "if clients had kept sending");
             }
             chart.range(y, role, sent);
-            parts.add("median " + sent.median().text() + ", p99 " + sent.p99().text());
+            parts.add("median " + sent.median().text() + ", " + sent.tailText());
         }
         if (!one.unanswered().isEmpty()) {
             parts.add(Digits.grouped(one.unanswered().size()) + " " + one.fate());
@@ -89,6 +89,6 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         if (!one.refused().isEmpty()) {
             parts.add(Digits.grouped(one.refused().size()) + " failed");
         }
-        chart.label(y, role, one.kind().noun() + ": " + String.join("; ", parts));
+        chart.label(y, role, name + (one.measured() ? " " : ": ") + String.join("; ", parts));
     }
 }

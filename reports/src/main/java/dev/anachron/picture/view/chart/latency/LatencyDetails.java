@@ -8,6 +8,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LoadNotices;
+import dev.anachron.report.RequestGroups;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.function.Function;
 
 /** The subtitle and caption of the latency charts of one variant. */
 record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
+    private static final int EFFECTS_AT_MOST = 3;
+
     /** The operations that were counted, and what waiting clients left out. */
-    List<String> details() {
+    List<String> details(RequestGroups groups) {
         if (kinds.isEmpty()) {
             return List.of();
         }
@@ -33,7 +36,7 @@ record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
                         + (troubles.isEmpty()
                                 ? ", all answered."
                                 : ", of which " + Enumerations.all(troubles) + "."),
-                omission());
+                TitleWords.joined(omission(groups), " ", groups.note()));
     }
 
     private void add(
@@ -44,23 +47,32 @@ record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
         }
     }
 
-    private String omission() {
-        List<RequestAccount> hidden =
-                kinds.stream().filter(RequestAccount::omissionMatters).toList();
+    private String omission(RequestGroups groups) {
+        List<RequestGroups.Row> hidden = groups.rows(judged).stream()
+                .filter(row -> row.requests().omissionMatters())
+                .toList();
         if (hidden.isEmpty()) {
             return "";
         }
-        List<String> counts = hidden.stream()
+        List<String> counts = kinds.stream()
+                .filter(one -> hidden.stream().anyMatch(row -> row.requests().kind() == one.kind()))
                 .map(one -> Counts.grouped(one.skipped(), one.kind().noun()))
                 .toList();
         List<String> effects = hidden.stream()
-                .map(one -> one.omissionHidesOutage()
-                        ? TitleWords.percent(one.due().percentOver()) + " of "
-                                + one.kind().plural() + " get no result"
-                        : "the " + one.kind().noun() + " p99 is "
-                                + one.due().p99().text())
+                .map(row -> effect(row.requests())
+                        + (groups.label(judged, row.group(), "").isEmpty()
+                                ? ""
+                                : " (" + row.group() + ")"))
                 .toList();
         return "Waiting clients never sent " + Enumerations.all(counts) + "; with those, "
-                + Enumerations.all(effects) + ".";
+                + Enumerations.first(EFFECTS_AT_MOST, effects) + ".";
+    }
+
+    private static String effect(RequestAccount one) {
+        return one.omissionHidesOutage()
+                ? TitleWords.percent(one.due().percentOver()) + " of "
+                        + one.kind().plural() + " get no result"
+                : "the " + one.kind().noun() + " " + one.due().tailName() + " is "
+                        + one.due().p99().text();
     }
 }

@@ -15,15 +15,19 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.PercentileLines;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
+import dev.anachron.report.RequestGroups;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line for each kind of operation, with the percentiles of its latency. */
+/** A line for each row of the table of requests, with the percentiles of its latency. */
 public final class LatencyDistributionChart extends AbstractChart implements Chart {
     private static final double LAST_PERCENTILE = 99.9;
+
+    private static final int LINES_AT_MOST = 6;
 
     /** The distance between the crosses on a line, in nines. */
     private static final double CROSS_STEP = 0.1;
@@ -39,42 +43,71 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
 
     @Override
     public Figure draw(Judged judged) {
+        return draw(judged, List.of(judged));
+    }
+
+    @Override
+    public Figure drawAmong(Judged judged, List<Judged> variants) {
+        return draw(TitleWords.namedAmong(judged, variants), variants);
+    }
+
+    private Figure draw(Judged judged, List<Judged> variants) {
         List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
+        RequestGroups groups =
+                RequestGroups.ofChart(variants, some -> some.rows(judged).size() <= LINES_AT_MOST);
+        List<RequestGroups.Row> rows = groups.rows(judged).stream()
+                .filter(row -> row.requests().measured())
+                .toList();
         List<Series> series = new ArrayList<>();
-        kinds.stream().filter(RequestAccount::measured).forEach(one -> add(series, one));
+        for (int i = 0; i < rows.size(); i++) {
+            RequestAccount one = rows.get(i).requests();
+            Role role = groups.names(judged).size() > 1
+                    ? Role.numbered(i)
+                    : KindStyles.role(one.kind());
+            add(series, one, groups.label(judged, rows.get(i).group(), ""), role);
+        }
+        List<Figure.Guide> guides = new ArrayList<>();
+        if (!rows.isEmpty()) {
+            guides.add(new Figure.Guide(50, "median"));
+        }
+        if (rows.stream().anyMatch(row -> row.requests().sent().hasP99())) {
+            guides.add(new Figure.Guide(99, "p99"));
+        }
 
         return new Figure(
                 heading(
                         judged,
                         Waits::isLatency,
-                        new LatencyDetails(judged, kinds).details(),
+                        new LatencyDetails(judged, kinds).details(groups),
                         series.isEmpty() ? "no operation returned" : ""),
                 new Axis.Numbers("percentile of operations", "", Scale.NINES, 0, LAST_PERCENTILE),
                 LatencyMarks.axis(List.of(judged)),
                 series,
                 List.of(),
-                series.isEmpty()
-                        ? List.of()
-                        : List.of(new Figure.Guide(50, "median"), new Figure.Guide(99, "p99")));
+                guides);
     }
 
-    private static void add(List<Series> series, RequestAccount one) {
+    private static void add(List<Series> series, RequestAccount one, String prefix, Role role) {
         OperationKind kind = one.kind();
-        Role role = KindStyles.role(kind);
         Quantiles sent = one.sent();
         List<Series.Point> marks = List.of(
                 Series.Point.emphasised(50, sent.median().millis()),
-                Series.Point.emphasised(99, sent.p99().millis()));
+                Series.Point.emphasised(
+                        sent.hasP99() ? 99 : LAST_PERCENTILE, sent.p99().millis()));
         List<Series.Link> toLabels = marks.stream()
                 .map(mark -> new Series.Link(
                         mark.at(), new Vertex(LAST_PERCENTILE, mark.at().y())))
                 .toList();
         series.add(new Series.Ways("", role, Series.Pen.THIN, toLabels));
         series.add(new Series.Line(
-                kind.noun(), role, true, false, PercentileLines.steps(sent, LAST_PERCENTILE)));
+                prefix + kind.noun(),
+                role,
+                true,
+                false,
+                PercentileLines.steps(sent, LAST_PERCENTILE)));
         if (one.omissionMatters()) {
             series.add(new Series.Line(
-                    kind.plural() + " if clients had kept sending",
+                    prefix + kind.plural() + " if clients had kept sending",
                     role,
                     true,
                     true,
@@ -82,10 +115,10 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
         }
         List<Series.Point> crosses = crosses(sent);
         if (!crosses.isEmpty()) {
-            series.add(new Series.Points(one.fate(), role, Shape.CROSS, crosses));
+            series.add(new Series.Points(prefix + one.fate(), role, Shape.CROSS, crosses));
         }
         series.add(new Series.Points("", role, KindStyles.shape(kind), marks));
-        series.add(PercentileLines.labels(sent, kind.noun(), role, Unit.MILLIS));
+        series.add(PercentileLines.labels(sent, prefix + kind.noun(), role, Unit.MILLIS));
     }
 
     /** Marks the percentiles that fall among the operations without an answer. */

@@ -19,6 +19,7 @@ import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.RequestGroups;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
 
@@ -41,12 +42,14 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
     /** The mean parts of some operations. */
     private static final class Row {
         final String variant;
+        final String prefix;
         final OperationKind kind;
         final String omitted;
         final Map<Kind, Double> parts = new EnumMap<>(Kind.class);
 
-        Row(String variant, OperationKind kind, String omitted) {
+        Row(String variant, String prefix, OperationKind kind, String omitted) {
             this.variant = variant;
+            this.prefix = prefix;
             this.kind = kind;
             this.omitted = omitted;
         }
@@ -80,12 +83,18 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
 
     private Optional<Figure> draw(Report report, boolean tail) {
         List<Row> rows = new ArrayList<>();
+        RequestGroups clients = RequestGroups.ofChart(
+                report.variants(),
+                some -> report.variants().stream()
+                                .mapToInt(one -> some.rows(one).size())
+                                .sum()
+                        <= MOST_ROWS);
         int variants = 0;
         for (Judged judged : report.variants()) {
-            if (rows.size() + RequestAccount.of(judged.dossier()).size() > MOST_ROWS) {
+            if (rows.size() + clients.rows(judged).size() > MOST_ROWS) {
                 break;
             }
-            rows.addAll(rows(judged, tail));
+            rows.addAll(rows(judged, clients, tail));
             variants++;
         }
         double longest = rows.stream().mapToDouble(Row::total).max().orElse(0);
@@ -111,7 +120,8 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         .mapToObj(i -> new Series.Label(i, rows.get(i).omitted))
                         .toList()));
         List<String> names = rows.stream()
-                .map(row -> (!tail
+                .map(row -> row.prefix
+                        + (!tail
                                 ? "typical "
                                 : row.omitted.isEmpty() ? "slowest " : "slowest answered ")
                         + row.kind.plural() + ", "
@@ -130,7 +140,8 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                         List.of(
                                 tail
                                         ? "The slowest hundredth of the operations."
-                                        : "Typical operations."),
+                                        : "Typical operations.",
+                                clients.note()),
                         ""),
                 new Axis.Numbers(
                         "latency", unit.text(), Scale.LINEAR, 0, unit.of(Math.round(longest))),
@@ -168,16 +179,21 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
         return reach < 0 ? List.of() : sorted.subList(median - reach, median + reach + 1);
     }
 
-    private static List<Row> rows(Judged judged, boolean tail) {
+    private static List<Row> rows(Judged judged, RequestGroups clients, boolean tail) {
         Map<Row, List<Operation>> groups = new LinkedHashMap<>();
-        for (RequestAccount account : RequestAccount.of(judged.dossier())) {
+        for (RequestGroups.Row sent : clients.rows(judged)) {
+            RequestAccount account = sent.requests();
             long lost = account.sent().count() - account.answered().size();
             String omitted = lost == 0
                     ? ""
                     : Digits.grouped(lost) + " of "
                             + Digits.grouped(account.sent().count()) + " " + account.fate();
             groups.put(
-                    new Row(judged.variant().name(), account.kind(), omitted),
+                    new Row(
+                            judged.variant().name(),
+                            clients.label(judged, sent.group(), ""),
+                            account.kind(),
+                            omitted),
                     operations(account, tail));
         }
         Map<Integer, Long> invokedNanos = new HashMap<>();

@@ -2,10 +2,12 @@ package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.check.Measurement;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 
@@ -25,7 +27,10 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
     static final String AXIS = "staleness: time since the value was overwritten";
 
     static StaleShare of(Judged judged, List<ReadStaleness> reads) {
-        Optional<RequestAccount> latencies = RequestAccount.ofReads(judged.dossier());
+        return of(reads, RequestAccount.ofReads(judged.dossier()));
+    }
+
+    static StaleShare of(List<ReadStaleness> reads, Optional<RequestAccount> latencies) {
         return new StaleShare(
                 reads.size(),
                 new Quantiles(reads.stream()
@@ -47,6 +52,11 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
     /** {@code 265 of 705}. */
     String share() {
         return Digits.grouped(stale.count()) + " of " + Digits.grouped(reads);
+    }
+
+    /** The share as the table gives it. */
+    String percentText() {
+        return MeasureSentences.amount("stale-share", Measurement.exactly(percent()), "%");
     }
 
     /** {@code 13 timed out}. */

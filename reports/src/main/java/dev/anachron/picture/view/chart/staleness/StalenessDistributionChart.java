@@ -13,7 +13,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Durations;
-import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 
@@ -59,20 +59,26 @@ public final class StalenessDistributionChart extends AbstractChart implements C
                 : Durations.axis(StaleShare.AXIS, 0, 0, 0);
         double top = any ? Math.min(102, 1.2 * share.percent()) : 100;
         return new Figure(
-                findingHeading(judged, finding(share), share.details(), share.notice()),
+                findingHeading(judged, finding(share, judged), share.details(), share.notice()),
                 x,
                 new Axis.Numbers("reads that were staler than this", "%", Scale.LINEAR, 0, top),
                 any ? List.of(line(share, Math.max(0, x.from()))) : List.of(),
                 List.of(),
                 stale.count() > 1
-                        ? List.of(guide("median", stale.median()), guide("p99", stale.p99()))
+                        ? List.of(
+                                guide("median", stale.median()),
+                                guide(stale.tailName(), stale.p99()))
                         : List.of());
     }
 
-    private static String finding(StaleShare share) {
+    private static String finding(StaleShare share, Judged judged) {
         return share.stale().count() < 2
                 ? share.finding()
-                : TitleWords.percent(share.percent()) + " of reads were stale, half of those by "
+                : share.percentText()
+                        + (GroupNumbers.groups(judged).size() > 1
+                                ? " of all clients’ reads"
+                                : " of reads")
+                        + " were stale, half of those by "
                         + share.stale().median().text() + " or more";
     }
 

@@ -4,7 +4,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
-import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
@@ -15,8 +14,11 @@ import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.report.Findings;
+import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Known;
 import dev.anachron.report.Report;
+import dev.anachron.report.RequestGroups;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,27 +32,43 @@ import java.util.stream.Stream;
  */
 public final class LatencyStalenessComparison extends AbstractChart implements Comparison {
     private static final double FEWEST = 3;
+    private static final int MARKS_AT_MOST = 12;
 
     /**
-     * A variant.
+     * The reads of a group of clients in a variant.
      *
      * @param staleMillis the greatest staleness of a read; 0 for none
      */
-    private record VariantPoint(
-            String name, int number, Sample median, Sample p99, double staleMillis) {}
+    private record VariantPoint(String name, int number, Quantiles reads, double staleMillis) {
+        Sample median() {
+            return reads.median();
+        }
+
+        Sample p99() {
+            return reads.p99();
+        }
+    }
 
     public LatencyStalenessComparison() {
         super(
                 "latency-staleness",
                 "Latency against staleness of reads",
-                "Each mark is a variant: to the left its reads are fast, at the bottom they are fresh. It is at"
-                        + " the median, and its line ends at the 99th percentile. At 0 no read was stale.");
+                "Each mark is a group of clients in a variant: to the left its reads are fast, at the bottom they are fresh. It is at"
+                        + " the median, and its line ends at the 99th percentile, or with fewer than 100 reads at the"
+                        + " maximum. At 0 no read was stale.");
     }
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<VariantPoint> places = places(report);
-        if (places.size() < FEWEST || places.stream().allMatch(place -> place.staleMillis() == 0)) {
+        RequestGroups groups = RequestGroups.ofChart(
+                report.variants(),
+                some -> report.variants().stream()
+                                .mapToInt(one -> some.reads(one).size())
+                                .sum()
+                        <= MARKS_AT_MOST);
+        List<VariantPoint> places = places(report, groups);
+        if (places.stream().map(VariantPoint::number).distinct().count() < FEWEST
+                || places.stream().allMatch(place -> place.staleMillis() == 0)) {
             return Optional.empty();
         }
         List<Series> series = new ArrayList<>();
@@ -65,32 +83,44 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
         return Optional.of(new Figure(
                 new Figure.Heading(
                         title(),
-                        "Diamonds are medians; lines end at p99.",
+                        ("Diamonds are medians; lines end at " + ends(places) + ". "
+                                        + groups.note())
+                                .strip(),
                         alt,
                         "",
-                        new Figure.Note("A cross marks a p99 without a result.")),
+                        new Figure.Note("A cross marks a request without a result.")),
                 latency(places),
                 staleness(places),
                 series));
     }
 
-    private static List<VariantPoint> places(Report report) {
+    private static String ends(List<VariantPoint> places) {
+        long full = places.stream().filter(place -> place.reads().hasP99()).count();
+        return full == places.size()
+                ? "p99"
+                : full == 0 ? "the maximum" : "p99, or below 100 reads at the maximum";
+    }
+
+    private static List<VariantPoint> places(Report report, RequestGroups groups) {
         List<VariantPoint> places = new ArrayList<>();
         int number = 0;
         for (Judged judged : report.variants()) {
-            Optional<Quantiles> reads = RequestAccount.ofReads(judged.dossier())
-                    .filter(RequestAccount::measured)
-                    .map(RequestAccount::sent);
-            FailureCount failures = FailureCount.of(judged.dossier(), true, "");
-            double stale = Findings.number(judged, "staleness.max");
-            if (reads.isPresent() && reads.get().median().nanos() > 0) {
-                places.add(new VariantPoint(
-                        judged.variant().name()
-                                + (failures.areMany() ? " (" + failures.text() + ")" : ""),
-                        number,
-                        reads.get().median(),
-                        reads.get().p99(),
-                        Double.isNaN(stale) ? 0 : stale));
+            List<RequestGroups.Row> rows = groups.reads(judged);
+            for (RequestGroups.Row row : rows) {
+                Quantiles reads = row.requests().sent();
+                FailureCount failures = FailureCount.of(judged.dossier(), true, row.group());
+                double stale = GroupNumbers.groups(judged).size() > 1
+                        ? GroupNumbers.of(judged, row.group()).oldest().value()
+                        : Findings.number(judged, Known.STALENESS_MAX);
+                if (row.requests().measured() && reads.median().nanos() > 0) {
+                    places.add(new VariantPoint(
+                            judged.variant().name()
+                                    + (rows.size() > 1 ? ", " + row.group() : "")
+                                    + (failures.areMany() ? " (" + failures.text() + ")" : ""),
+                            number,
+                            reads,
+                            Double.isNaN(stale) ? 0 : stale));
+                }
             }
             number++;
         }

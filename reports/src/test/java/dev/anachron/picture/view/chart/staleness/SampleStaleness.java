@@ -32,7 +32,7 @@ public final class SampleStaleness {
         return new StalenessComparison()
                 .draw(
                         report,
-                        judged -> SampleRuns.smallStaleness().stream()
+                        (judged, group) -> SampleRuns.smallStaleness().stream()
                                 .filter(read -> !read.stale()
                                         || judged.equals(report.variants().get(0)))
                                 .toList());

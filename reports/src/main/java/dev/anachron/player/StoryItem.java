@@ -1,0 +1,81 @@
+package dev.anachron.player;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.player.NodeStates.Holding;
+import dev.anachron.report.Focus;
+import dev.anachron.report.Judged;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The item of a set or list that a story is about. A card has no room for all items, so it says whether this one is there. */
+public record StoryItem(String key, Value item) {
+    /** A longer value does not fit on a card. */
+    private static final int LONGEST_VALUE = 14;
+
+    /** The item that a command adds or removes. */
+    public static Optional<StoryItem> of(Command command) {
+        if (command instanceof Command.Insert insert) {
+            return Optional.of(new StoryItem(insert.key(), insert.item()));
+        } else if (command instanceof Command.Append append) {
+            return Optional.of(new StoryItem(append.key(), append.item()));
+        }
+        return command instanceof Command.Remove remove
+                ? Optional.of(new StoryItem(remove.key(), remove.item()))
+                : Optional.empty();
+    }
+
+    /** That of the error, or else the first one in the story. */
+    static Optional<StoryItem> of(Judged judged, List<Film.Sentence> story) {
+        Stream<Operation> ofError = Focus.of(judged).stream()
+                .flatMap(focus -> Stream.concat(
+                        Stream.ofNullable(focus.wrong()), Stream.ofNullable(focus.missed())));
+        Stream<Operation> told = story.stream()
+                .filter(sentence -> sentence.operation() >= 0)
+                .map(sentence -> judged.run().history().operation(sentence.operation()));
+        return Stream.concat(ofError, told)
+                .flatMap(operation -> of(operation.command()).stream())
+                .findFirst();
+    }
+
+    /** The short forms of the long values that nodes held and reads returned. */
+    List<Film.Brief> briefs(List<Holding> holdings, List<Operation> requests, WordTable words) {
+        SortedMap<Integer, HeldValues> values = new TreeMap<>();
+        for (Holding holding : holdings) {
+            for (int row = 0;
+                    holding.object().equals(key) && row < holding.value().size();
+                    row++) {
+                long word = holding.value().get(row);
+                if (word != WordTable.NONE) {
+                    values.put((int) word, words.source(word, HeldValues.class));
+                }
+            }
+        }
+        requests.stream()
+                .filter(one -> one.ok() && one.isRead() && one.command().key().equals(key))
+                .map(Operation::value)
+                .forEach(value -> values.put(
+                        words.number(value.text()), new HeldValues(Value.siblings(value))));
+        List<String> texts = words.words();
+        return values.entrySet().stream()
+                .filter(one -> texts.get(one.getKey()).length() > LONGEST_VALUE)
+                .map(one -> new Film.Brief(one.getKey(), words.number(brief(one.getValue()))))
+                .toList();
+    }
+
+    /** {@code has "rice"}, {@code no "rice"}, or among siblings {@code "rice" in 1 of 2}. */
+    private String brief(HeldValues held) {
+        List<Value> all = held.values().stream().distinct().toList();
+        long having =
+                all.stream().filter(one -> Value.items(one).contains(item)).count();
+        if (having == 0 || having == all.size()) {
+            return (having == 0 ? "no " : "has ") + item.text();
+        }
+        return item.text() + " in " + having + " of " + all.size();
+    }
+}

@@ -1,0 +1,180 @@
+package dev.anachron.shown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.anachron.answer.RunTable;
+import dev.anachron.answer.Table;
+import dev.anachron.answer.VariantHeadline;
+import dev.anachron.page.PageView;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Charts;
+import dev.anachron.picture.view.chart.Comparisons;
+import dev.anachron.picture.view.chart.clock.LeasesChart;
+import dev.anachron.picture.view.chart.cluster.ClusterChart;
+import dev.anachron.picture.view.chart.latency.LatencyComparison;
+import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
+import dev.anachron.picture.view.chart.staleness.StalenessComparison;
+import dev.anachron.player.Film;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Pictures show what the trace and the table say. */
+@Tag("slow")
+class TruePicturesTest {
+    @Test
+    void theClusterOfALongRunHasTheLeaderOfItsMoment() throws Exception {
+        Figure cluster =
+                new ClusterChart().draw(Shown.ofFile("roles-long-run").report().main());
+
+        assertThat(cluster.heading().alt())
+                .contains("n1 follower, term 2; n2 leader, term 2; n3 candidate, term 487");
+    }
+
+    @Test
+    void theLeasesOfALongRunSayWhenTheyWereNotRecorded() throws Exception {
+        Shown shown = Shown.ofFile("roles-long-run", "cluster.settings.reads=lease");
+
+        assertThat(new LeasesChart().draw(shown.report().main()).series())
+                .extracting(Series::name)
+                .contains("not recorded")
+                .doesNotContain("longer than it lasts");
+    }
+
+    @Test
+    void thePictureOfAStaleReadShowsThePauseAndTheLease() throws Exception {
+        String words = Shown.words(
+                Shown.ofFile("lease-and-collector").variant("base").glance().drawing());
+
+        assertThat(words)
+                .contains("; paused; ", "trusts its lease", "from n1:; old!", "partition, pause")
+                .doesNotContain("garbage collection");
+    }
+
+    @Test
+    void aLeaseIsReliedOnUntilItsLastUse() throws Exception {
+        List<Judged> variants = Shown.ofFile("lease-used-late").report().variants();
+
+        assertLate(variants.get(0), "n1 · lease", 1.1, 1.6);
+        assertThat(late(new LeasesChart().draw(variants.get(1)))).isEmpty();
+    }
+
+    @Test
+    void aClientReliesOnItsLockUntilItsLastWrite() throws Exception {
+        assertLate(ofCatalogue("gc-pause-lock").report().main(), "c1 · lock", 3.02, 3.3);
+    }
+
+    private static void assertLate(Judged judged, String lane, double from, double to) {
+        Figure figure = new LeasesChart().draw(judged);
+        assertThat(late(figure)).singleElement().satisfies(span -> {
+            assertThat(((Axis.Lanes) figure.y()).names().get(span.lane())).isEqualTo(lane);
+            assertThat(span.from()).isCloseTo(from, within(0.01));
+            assertThat(span.to()).isCloseTo(to, within(0.01));
+        });
+    }
+
+    private static Stream<Series.Span> late(Figure leases) {
+        return leases.series().stream()
+                .flatMap(one -> one instanceof Series.Spans bars && bars.role() == Role.VIOLATION
+                        ? bars.spans().stream()
+                        : Stream.empty());
+    }
+
+    @Test
+    void theCardsOfACartSayWhetherItHasTheItemOfTheStory() throws Exception {
+        Map<String, Film> films = new ConcurrentHashMap<>();
+        PageView.of(ofCatalogue("shopping-cart").report(), film -> {
+            films.put(film.variant(), film);
+            return "";
+        });
+
+        Film film = Objects.requireNonNull(films.get("last-write-wins"));
+        assertThat(film.briefs())
+                .isNotEmpty()
+                .allSatisfy(one -> assertThat(film.words().get(one.brief()))
+                        .isEqualTo(
+                                film.words().get(one.text()).contains("\"plums\"")
+                                        ? "has \"plums\""
+                                        : "no \"plums\""));
+    }
+
+    @Test
+    void theTableHasTheNumberOfTheCard() throws Exception {
+        Report report = ofCatalogue("shopping-cart", "faults.1.for=100ms").report();
+
+        assertThat(VariantHeadline.ofCard(report.variants().get(0), report).text())
+                .contains("returned item");
+        assertThat(RunTable.of(report, false).parts())
+                .flatExtracting(Table::headings)
+                .contains("returned items");
+    }
+
+    @Test
+    void chartsHaveTheGroupsOfTheTable() throws Exception {
+        Shown shown = ofCatalogue("dethroned-leader");
+        Report report = shown.report();
+
+        assertThat(shown.terminal())
+                .contains(
+                        "c1: reads 655 of 655 4.45 ms 14.2 ms 19.9 ms 40.9 %",
+                        "c2: reads 38 of 38 3.72 ms - 9.85 ms 0 %");
+        assertThat(texts(new LatencyComparison().draw(report).orElseThrow()))
+                .contains(
+                        "c1: read median 4.45 ms, p99 14.2 ms",
+                        "c2: read median 3.72 ms, max 9.85 ms");
+        assertThat(texts(new StalenessComparison().draw(report).orElseThrow()))
+                .contains("c1: 40.9 % stale: median 2.04 s, p99 3.79 s", "c2: 0 of 38 stale");
+        assertThat(texts(new LatencyDistributionChart()
+                        .drawAmong(report.variants().get(0), report.variants())))
+                .contains("c1: read median 4.45 ms", "c2: read max 9.85 ms");
+    }
+
+    @Test
+    void noChartHasAP99OfFewRequests() throws Exception {
+        Shown shown = ofCatalogue("gc-pause-lock");
+        Report report = shown.report();
+        Stream<Figure> figures = Stream.concat(
+                Comparisons.ALL.stream().flatMap(one -> one.draw(report).stream()),
+                Charts.ALL.stream()
+                        .filter(one -> one.applies(report.main()))
+                        .map(one -> one.drawAmong(report.main(), report.variants())));
+
+        assertThat(shown.terminal()).doesNotContain("p99");
+        assertThat(figures.flatMap(TruePicturesTest::texts))
+                .contains("Client groups are merged.")
+                .noneMatch(text -> text.contains("p99"));
+    }
+
+    private static Stream<String> texts(Figure figure) {
+        return Stream.of(
+                        Stream.of(figure.subtitle()),
+                        figure.guides().stream().map(Figure.Guide::label),
+                        figure.series().stream().map(Series::name),
+                        figure.series().stream()
+                                .flatMap(one -> one instanceof Series.Labels side
+                                        ? side.labels().stream().map(Series.Label::words)
+                                        : Stream.<String>empty()))
+                .flatMap(texts -> texts);
+    }
+
+    private static Shown ofCatalogue(String name, String... sets) throws Exception {
+        try (Stream<Path> files = Files.walk(Path.of("catalogue"))) {
+            Path file = files.filter(one -> one.endsWith(name + ".yaml"))
+                    .findFirst()
+                    .orElseThrow();
+            return Shown.of(Files.readString(file), sets);
+        }
+    }
+}
