@@ -243,6 +243,7 @@ class WallsTest {
     void readersOfTracesAskOnlyForTypesThatTheDiskKeeps() {
         List<Class<?>> kept = List.of(
                 Fact.class,
+                Fact.Served.UnderLease.class,
                 Value.class,
                 Command.class,
                 Statement.class,
