@@ -225,7 +225,7 @@ final class RandomEvents {
                 new Fact.Served(
                         party(),
                         number(),
-                        saying(3),
+                        random.nextBoolean() ? saying(3) : new Fact.Served.UnderLease(saying(3)),
                         random.nextBoolean()
                                 ? List.of()
                                 : List.of(

@@ -110,6 +110,7 @@ class TraceStoresTest {
             seen.add(served.client());
             seen.add(served.heard());
             seen.add(served.serial());
+            seen.add(served.how() instanceof Fact.Served.UnderLease);
             content(served.how(), seen);
         } else {
             seen.add(fact);
