@@ -168,14 +168,12 @@ public final class WhyItHeld {
                                     : ": rather no value than one that may be wrong."
                             : ". It received no acknowledgement.");
         }
+        // The sentence tells how the operation ended, so the player must go that far.
+        long endNanos = Math.min(operation.returnedNanos(), judged.dossier().endNanos());
         List<Claim> waits = new OutageStory(
                         new StoryBuilder(judged.dossier().part(operation)),
                         operation.client(),
-                        new Interval(
-                                operation.invokedNanos(),
-                                Math.min(
-                                        operation.returnedNanos(),
-                                        judged.dossier().endNanos())))
+                        new Interval(operation.invokedNanos(), endNanos))
                 .stretches(false).stream()
                         .flatMap(longest -> longest.claims().stream())
                         .filter(RollCall.class::isInstance)
@@ -183,7 +181,7 @@ public final class WhyItHeld {
                         .toList();
         steps.add(new Evidence(
                 operation.id(),
-                operation.invokedNanos(),
+                endNanos,
                 Steps.asked(operation)
                         + end
                         + (waits.isEmpty() ? "" : " " + narrator.paragraph(waits)),

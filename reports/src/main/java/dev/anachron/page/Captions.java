@@ -9,6 +9,8 @@ import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.StepResult;
 import dev.anachron.scenario.Scenario;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
 /** Adds the notes of a scenario's author to the story of a variant. */
@@ -28,7 +30,23 @@ final class Captions {
         return new Why(
                 why.title().isEmpty() ? "Step by step" : why.title(),
                 why.heading(),
-                Steps.among(story, judged).stream().map(Captions::step).toList());
+                steps(Steps.among(story, judged), story, judged));
+    }
+
+    /** A step of the script tells its result, so it moves to the end of its operation, unless the next step comes before that. */
+    private static List<Step> steps(List<StepResult> all, List<StepResult> story, Judged judged) {
+        Deque<Step> steps = new ArrayDeque<>();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            StepResult told = all.get(i);
+            long endNanos = told.operation() < 0 || told.result().isEmpty() || story.contains(told)
+                    ? told.atNanos()
+                    : Math.min(
+                            judged.run().history().operation(told.operation()).returnedNanos(),
+                            judged.dossier().endNanos());
+            boolean fits = steps.isEmpty() || endNanos <= steps.getFirst().atNanos();
+            steps.addFirst(step(told, fits ? endNanos : told.atNanos()));
+        }
+        return List.copyOf(steps);
     }
 
     /** The story of a scenario, with a warning if it is about another run. */
@@ -42,10 +60,10 @@ final class Captions {
                 : story;
     }
 
-    private static Step step(StepResult told) {
+    private static Step step(StepResult told, long atNanos) {
         return new Step(
-                Step.time(told.atNanos(), told.operation()),
-                told.atNanos(),
+                Step.time(atNanos, told.operation()),
+                atNanos,
                 told.operation(),
                 new Caption(told.caption()),
                 told.result(),

@@ -62,21 +62,39 @@ final class SurvivingWrites {
     }
 
     private Stream<String> clues(boolean cutsPower) {
-        return Stream.concat(
-                crashes(List.of(FaultType.CRASH))
-                        .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
-                        .limit(1)
-                        .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
-                                + " kept the writes that were not synced, because it stops only the process."
-                                + " The fault 'power-cut' loses them."),
-                crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
-                        .filter(this::deliveredAfterwards)
-                        .limit(1)
-                        .map(
-                                crash -> "Messages outlive their sender: those of " + crash.node
-                                        + " still arrived after it crashed at "
-                                        + SimTime.moment(crash.atNanos)
-                                        + ". To lose them, use 'loss' with 'share: 100%', or a partition, before the crash."));
+        return Stream.of(
+                        crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
+                                .filter(crash -> restartAfter(crash) == SimTime.NEVER)
+                                .flatMap(this::lastWrites)
+                                .distinct()
+                                .flatMap(write ->
+                                        StrandedWrite.sentence(write, judged.dossier()).stream())
+                                .limit(1),
+                        crashes(List.of(FaultType.CRASH))
+                                .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
+                                .limit(1)
+                                .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
+                                        + " kept the writes that were not synced, because it stops only the process."
+                                        + " The fault 'power-cut' loses them."),
+                        crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
+                                .filter(this::deliveredAfterwards)
+                                .limit(1)
+                                .map(
+                                        crash -> "Messages outlive their sender: those of "
+                                                + crash.node
+                                                + " still arrived after it crashed at "
+                                                + SimTime.moment(crash.atNanos)
+                                                + ". To lose them, use 'loss' with 'share: 100%', or a partition, before the crash."))
+                .flatMap(some -> some);
+    }
+
+    /** The writes that had the least time to spread: the last one of the crashed node, and the last one of all. */
+    private Stream<Operation> lastWrites(Crash crash) {
+        return Stream.of(
+                        acknowledgedBefore(crash).filter(one -> crash.node.equals(one.servedBy())),
+                        acknowledgedBefore(crash))
+                .flatMap(some ->
+                        some.max(Comparator.comparingLong(Operation::invokedNanos)).stream());
     }
 
     private Stream<Crash> crashes(List<FaultType> types) {

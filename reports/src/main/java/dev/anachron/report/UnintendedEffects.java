@@ -2,17 +2,27 @@ package dev.anachron.report;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
 import dev.anachron.spi.Service;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Sent;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds the places where a scenario did something else than its text suggests. */
@@ -83,13 +93,62 @@ final class UnintendedEffects {
                 return Optional.of(step.client() + " asked " + asked + " at "
                         + SimTime.moment(read.invokedNanos()) + ", but " + read.servedBy()
                         + " answered that read."
-                        + (strong
-                                ? " A strong read is passed on to the leader; a weaker 'consistency' lets "
-                                        + asked + " answer."
-                                : ""));
+                        + why(read, asked, strong, judged.dossier().part(read)));
             }
         }
         return Optional.empty();
+    }
+
+    /** A sentence after a space on what the asked node did with the read; empty if that explains nothing. */
+    private static String why(Operation read, NodeId asked, boolean strong, Dossier run) {
+        Set<Integer> requests = new TreeSet<>();
+        List<Sent> reactions = new ArrayList<>();
+        boolean askedAgain = false;
+        for (TraceEvent event : run.trace().events()) {
+            if (event.atNanos() > read.returnedNanos()) {
+                break;
+            } else if (event.atNanos() < read.invokedNanos()) {
+                continue;
+            }
+            if (event instanceof Delivered got
+                    && got.to().equals(asked)
+                    && isRequest(got.message(), read)) {
+                requests.add(got.number());
+            } else if (event instanceof Sent sent
+                    && sent.from().equals(asked)
+                    && (requests.contains(sent.cause()) || sent.to().equals(read.client()))) {
+                reactions.add(sent);
+            } else if (event instanceof Sent sent
+                    && sent.from().equals(read.client())
+                    && !sent.to().equals(asked)
+                    && sent.atNanos() > read.invokedNanos()
+                    && isRequest(sent.message(), read)) {
+                askedAgain = true;
+            }
+        }
+        if (askedAgain && reactions.stream().noneMatch(sent -> sent.to().equals(read.client()))) {
+            return " " + read.client() + " had asked another node, since " + asked
+                    + " had not answered.";
+        }
+        boolean forwarded = !askedAgain
+                && reactions.stream().anyMatch(sent -> !sent.to().equals(read.client()));
+        boolean redirected =
+                reactions.stream().anyMatch(sent -> sent.message() instanceof Response.Redirect);
+        boolean byLeader = run.timeline().leaderships().stream()
+                .anyMatch(led -> led.node().equals(read.servedBy())
+                        && led.overlapNanos(read.invokedNanos(), read.returnedNanos()) > 0);
+        return strong && byLeader && (forwarded || redirected)
+                ? (forwarded
+                                ? " A strong read is passed on to the leader"
+                                : " Only the leader answers a strong read")
+                        + "; a weaker 'consistency' lets " + asked + " answer."
+                : "";
+    }
+
+    private static boolean isRequest(Message message, Operation read) {
+        return message instanceof Request request
+                && request.client().equals(read.client())
+                && request.command().equals(read.command());
     }
 
     private static ConsistencyLevel level(ScriptStep step, Setup setup) {

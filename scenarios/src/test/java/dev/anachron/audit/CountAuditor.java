@@ -38,9 +38,12 @@ record CountAuditor(Auditor auditor) {
                                                     >= stormed.storm().fromNanos())
                                     .count();
         } else if (claim instanceof Conclusion.Stalest stalest) {
-            return wasStalest(stalest, stalest.operation().invokedNanos() - stalest.staleNanos());
+            return stalest.atNanos() == stalest.operation().returnedNanos()
+                    && wasStalest(
+                            stalest, stalest.operation().invokedNanos() - stalest.staleNanos());
         } else if (claim instanceof Conclusion.Furthest furthest) {
-            return auditor.isInHistory(furthest.before())
+            return furthest.atNanos() == furthest.operation().returnedNanos()
+                    && auditor.isInHistory(furthest.before())
                     && furthest.before().client().equals(furthest.operation().client())
                     && furthest.before().returnedNanos() <= furthest.operation().invokedNanos();
         }

@@ -4,6 +4,7 @@ import dev.anachron.audit.Ledger.Book;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.history.Operation;
@@ -150,19 +151,37 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                                         && auditor.run.shard().nodes().contains(sent.to()));
     }
 
+    /** {@link StateAuditor} compares the same claim with what the node really held. */
     boolean isMerged(ReplicationClaim.Merged merged) {
-        String item = merged.item().text();
         Delivered message = merged.message();
+        Value item = merged.removal().item();
+        List<Noted> stores = holdings.facts(Fact.Stored.class)
+                .filter(noted -> noted.cause() == message.number()
+                        && ((Fact.Stored) noted.fact()).content() != null)
+                .toList();
         return auditor.isInTrace(message)
-                && merged.atNanos() == message.atNanos()
-                && message.message().text().contains(item)
-                && trace.of(Sent.class)
-                        .anyMatch(sent ->
-                                sent.id() == message.id() && sent.atNanos() == merged.sentNanos())
-                && trace.of(Sent.class)
-                        .anyMatch(sent -> sent.atNanos() >= merged.atNanos()
-                                && sent.from().equals(message.to())
-                                && sent.message().text().contains(item));
+                && (message.message().text().contains(item.text())
+                        || stores.stream()
+                                .map(noted -> (Fact.Stored) noted.fact())
+                                .anyMatch(stored -> Value.items(
+                                                        Objects.requireNonNull(stored.content())
+                                                                .value())
+                                                .contains(item)
+                                        && message.message()
+                                                .text()
+                                                .contains(stored.version().toString())))
+                && auditor.run.history().operations().stream()
+                        .anyMatch(one -> one.command().equals(merged.removal())
+                                && message.to().equals(one.servedBy())
+                                && one.invokedNanos() < merged.atNanos())
+                && merged.atNanos() == (stores.isEmpty() ? message : stores.get(0)).atNanos()
+                && merged.replaced()
+                        == stores.stream()
+                                .map(noted -> (Fact.Stored) noted.fact())
+                                .anyMatch(stored -> stored.holding() == Fact.Stored.Holding.TAKEN
+                                        && Objects.requireNonNull(stored.content())
+                                                .key()
+                                                .equals(merged.removal().key()));
     }
 
     boolean isUnflushed(ReplicationClaim.Unflushed lost, NodeId node) {

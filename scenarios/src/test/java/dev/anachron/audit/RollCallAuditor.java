@@ -84,6 +84,11 @@ record RollCallAuditor(Auditor auditor, RollCall call) {
         boolean answered = replies.stream()
                 .anyMatch(one ->
                         end(one) instanceof Delivered got && got.atNanos() <= call.untilNanos());
+        if (peer.fate().compareTo(RollCall.ReplyStatus.LATE) > 0
+                && end != null
+                && !isPauseTold(peer, replies.isEmpty() ? end : replies.get(0))) {
+            return false;
+        }
         PathAuditor states = new PathAuditor(auditor.trace);
         return switch (peer.fate()) {
             case UNDER_WAY -> end == null;
@@ -123,6 +128,18 @@ record RollCallAuditor(Auditor auditor, RollCall call) {
                                                 && one.why().equals(peer.why())));
             case ANSWERED -> answered;
         };
+    }
+
+    /** A peer that acted only after a pause must not seem to have acted in it. */
+    private boolean isPauseTold(Peer peer, TraceEvent acted) {
+        return auditor.trace
+                .of(ProcessChanged.class)
+                .filter(one -> one.node().equals(peer.node())
+                        && one.change() == ProcessChanged.Change.RESUMED
+                        && one.atNanos() > peer.message().atNanos()
+                        && one.atNanos() <= acted.atNanos())
+                .reduce((one, later) -> later)
+                .equals(Optional.ofNullable(peer.resumed()));
     }
 
     /** A late refusal must not pass for a late vote. */

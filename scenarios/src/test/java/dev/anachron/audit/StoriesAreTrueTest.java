@@ -54,6 +54,7 @@ class StoriesAreTrueTest {
     private static final int RUNS = Integer.getInteger("anachron.stories", 160);
 
     private static final int ALL = 2_000;
+    private static final int CARTS = Math.max(8, RUNS / 20);
     private static final int EXAMPLES = 40;
     private static final long FILMED_EVENTS = 20_000;
 
@@ -133,10 +134,61 @@ class StoriesAreTrueTest {
         assertThat(sentences.met().keySet()).containsAll(SENTENCES);
     }
 
-    private void auditGenerated(long number) throws InvalidScenarioException {
+    /** A node reads its clock, waits 38 ms for its disk, and answers other nodes meanwhile. */
+    @Test
+    void ofATimestampBeforeASlowFlush() throws InvalidScenarioException {
+        Scenario scenario = generated(798);
+
+        Judged judged = audit("generated 798", scenario, scenario.variants().get(0), true);
+
+        assertThat(wrong).isEmpty();
+        assertThat(judged.explained().stream().flatMap(one -> judged.story(one).stream()))
+                .extracting(Evidence::text)
+                .contains("n1 gave c1's remove cart=900002 the timestamp 0.551 s by its clock,"
+                        + " which it had read 38 ms earlier.");
+    }
+
+    /** Few generated runs bring an item back, so these do. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        quorum;        versions: dotted, read-quorum: 1, write-quorum: 1, anti-entropy: 200ms
+        quorum;        versions: dotted, read-quorum: 2, write-quorum: 1
+        quorum;        versions: last-write-wins, read-quorum: 1, write-quorum: 1, anti-entropy: 200ms
+        multi-primary; conflicts: last-write-wins
+        gossip;        bugs: [union-of-sets]
+        """)
+    void ofItemsThatCameBack(String protocol, String settings) throws InvalidScenarioException {
+        Source source = new Source("cart.yaml", """
+                duration: 2s
+                cluster: { protocol: %s, nodes: 3, settings: { %s } }
+                network: { latency: 1ms..9ms }
+                clients:
+                  - { name: a, sees: [n1], workload: { cart: { removals: 40%%, until: 1500ms } }, rate: 20/s }
+                  - { name: b, sees: [n3], workload: { cart: { removals: 40%%, until: 1500ms } }, rate: 20/s }
+                  - { name: c, sees: [n2], workload: { cart: { reads: 100%% } }, rate: 10/s }
+                faults: [{ at: 600ms, for: 600ms, partition: [[n1, n2, a, c], [n3, b]] }]
+                expect: { returned-items: "= 0" }
+                """.formatted(protocol, settings));
+        for (long seed = 1; seed <= CARTS; seed++) {
+            audit(
+                    "cart " + seed,
+                    ScenarioLoader.load(source, new Overrides(List.of(), seed, List.of()))
+                            .scenario(),
+                    false);
+        }
+
+        assertThat(wrong).isEmpty();
+        assertThat(sentences.met()).containsKey("had it again");
+    }
+
+    private static Scenario generated(long number) throws InvalidScenarioException {
         Document scenario = ScenarioGenerator.numbered(number)
                 .with("expect", Map.of("unavailable-for", "< 300ms"));
-        audit("generated " + number, scenario.load().scenario(), true);
+        return scenario.load().scenario();
+    }
+
+    private void auditGenerated(long number) throws InvalidScenarioException {
+        audit("generated " + number, generated(number), true);
     }
 
     @AfterEach
@@ -303,6 +355,7 @@ class StoriesAreTrueTest {
 
     private void auditSentences(String name, Scenario scenario, Judged judged) {
         new SentenceAuditor(judged, sentences.of(name)).audit();
+        new StateAuditor(judged, sentences).audit();
         boolean candidacies = judged.explained().stream()
                 .flatMap(finding -> judged.claims(finding).stream())
                 .anyMatch(OutageClaim.Candidacies.class::isInstance);

@@ -82,6 +82,7 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
         boolean noted = trace.of(Noted.class)
                 .anyMatch(one -> one.atNanos() == stamp.atNanos()
                         && one.node().equals(stamp.node())
+                        && stamp.readNanos() == beganNanos(one)
                         && one.fact() instanceof Fact.Written written
                         && written.equals(new Fact.Written(
                                 stamp.version(),
@@ -96,19 +97,28 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                         && one.invokedNanos() <= stamp.atNanos())
                 .toList();
         boolean answered = writes(stamp.version()).findAny().isEmpty()
+                && stamp.readNanos() == stamp.atNanos()
                 && requests.stream()
                         .anyMatch(one -> one.version().equals(stamp.version())
                                 && stamp.node().equals(one.servedBy())
                                 && stamp.atNanos() <= one.returnedNanos());
         return (noted || answered)
-                && stamp.errorNanos() == holdings.clockErrorNanos(stamp.node(), stamp.atNanos())
+                && stamp.errorNanos() == holdings.clockErrorNanos(stamp.node(), stamp.readNanos())
                 && (!stamp.byClock() || isReading(stamp));
     }
 
-    /** The clock showed the number between the node's last input and the stamp, up to its stated uncertainty. */
+    private long beganNanos(Noted noted) {
+        return trace.of(TraceEvent.Input.class)
+                .filter(input -> input.number() == noted.cause())
+                .mapToLong(TraceEvent::atNanos)
+                .findFirst()
+                .orElse(noted.atNanos());
+    }
+
+    /** The clock showed the number between the node's last input and the reading, up to its stated uncertainty. */
     private boolean isReading(Stamp stamp) {
         long inputNanos = trace.of(Delivered.class)
-                .filter(got -> got.to().equals(stamp.node()) && got.atNanos() < stamp.atNanos())
+                .filter(got -> got.to().equals(stamp.node()) && got.atNanos() <= stamp.readNanos())
                 .mapToLong(Delivered::atNanos)
                 .max()
                 .orElse(0);
@@ -117,7 +127,7 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                         .mapToLong(TraceEvent.ClockChanged::uncertaintyNanos)
                         .max()
                         .orElse(0);
-        long shownNanos = stamp.atNanos() + stamp.errorNanos();
+        long shownNanos = stamp.readNanos() + stamp.errorNanos();
         long stampNanos = stamp.version().position() * stamp.unitNanos();
         return stamp.isTime()
                 && stampNanos <= shownNanos + slackNanos

@@ -1,5 +1,6 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -74,8 +75,12 @@ public sealed interface ReplicationClaim extends Claim {
             @Nullable NodeId from,
             boolean hint) implements ReplicationClaim {}
 
-    /** A node that had removed an item got the copy of another node that still had it. Afterwards it had the item again. */
-    record Merged(long atNanos, Delivered message, long sentNanos, Value item)
+    /**
+     * A node that had removed an item stored the copy of another node that still had it. From this moment it had the item again.
+     *
+     * @param replaced whether that copy took the place of its own
+     */
+    record Merged(long atNanos, Delivered message, Command.Remove removal, boolean replaced)
             implements ReplicationClaim {}
 
     /** A node still led, although a message from the epoch of a later leader had reached it. */

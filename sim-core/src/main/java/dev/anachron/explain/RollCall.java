@@ -5,6 +5,7 @@ import dev.anachron.spi.Response;
 import dev.anachron.trace.CriticalPaths.Kind;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public record RollCall(
      * @param why the peer's reason for a refusal, also for a late one; empty for none
      * @param answer the response with which a node put a client off
      * @param delay the longest part of the time of a late one
+     * @param resumed the end of a pause after which the peer took the message up or answered it in time
      */
     public record Peer(
             Sent message,
@@ -53,7 +55,8 @@ public record RollCall(
             String why,
             @Nullable Response answer,
             @Nullable Part delay,
-            boolean received) {
+            boolean received,
+            @Nullable ProcessChanged resumed) {
         /** An answer that was only on its usual way kept no one waiting for long. */
         public boolean isObstacle() {
             return fate != ReplyStatus.RECEIVED

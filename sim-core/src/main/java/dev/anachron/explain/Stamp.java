@@ -9,13 +9,15 @@ import dev.anachron.base.Version;
 /**
  * The version that a node gave to a client's change.
  *
+ * @param readNanos when the node began the step and read its clock; a step that waits for a disk ends later
  * @param value that of the object in this version
  * @param unitNanos the time that one step of the version's number stands for; 0 if it is no timestamp
  * @param byClock whether the number is what the node's wall clock showed
- * @param errorNanos how far that clock was ahead
+ * @param errorNanos how far that clock was ahead then
  */
 public record Stamp(
         long atNanos,
+        long readNanos,
         NodeId node,
         NodeId client,
         Command command,
@@ -48,6 +50,7 @@ public record Stamp(
                 ? this
                 : new Stamp(
                         atNanos,
+                        readNanos,
                         node,
                         client,
                         command,

@@ -2,6 +2,7 @@ package dev.anachron.explain.copy;
 
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -42,30 +43,38 @@ final class Stamps {
                 .mapToLong(link -> link.input().atNanos())
                 .findFirst()
                 .orElse(noted.atNanos());
-        return of((Fact.Written) noted.fact(), noted.node(), beganNanos, noted.atNanos(), trace);
+        return of(
+                (Fact.Written) noted.fact(),
+                noted.node(),
+                new Interval(beganNanos, noted.atNanos()),
+                beganNanos,
+                trace);
     }
 
     /** Of an acknowledged write or deletion; from its answer if no node noted it. */
     static Stamp of(Operation write, Trace trace) {
-        Command command = write.command();
         return of(write.version(), write.returnedNanos(), trace)
-                .orElseGet(() -> of(
-                        new Fact.Written(
-                                write.version(),
-                                write.client(),
-                                command,
-                                command.appliedTo(Value.NIL)),
-                        Objects.requireNonNull(write.servedBy()),
-                        write.invokedNanos(),
-                        Exchange.of(write, trace).answeredNanos(),
-                        trace));
+                .orElseGet(() -> ofAnswer(write, trace));
+    }
+
+    private static Stamp ofAnswer(Operation write, Trace trace) {
+        Command command = write.command();
+        long answeredNanos = Exchange.of(write, trace).answeredNanos();
+        return of(
+                new Fact.Written(
+                        write.version(), write.client(), command, command.appliedTo(Value.NIL)),
+                Objects.requireNonNull(write.servedBy()),
+                new Interval(write.invokedNanos(), answeredNanos),
+                answeredNanos,
+                trace);
     }
 
     private static Stamp of(
-            Fact.Written write, NodeId node, long beganNanos, long atNanos, Trace trace) {
-        ClockChanged clock = clock(node, atNanos, trace);
+            Fact.Written write, NodeId node, Interval step, long readNanos, Trace trace) {
+        long atNanos = step.toNanos();
+        ClockChanged clock = clock(node, readNanos, trace);
         long latestNanos = clock.wall().at(atNanos) + clock.uncertaintyNanos();
-        long earliestNanos = clock.wall().at(Math.max(beganNanos, clock.atNanos()));
+        long earliestNanos = clock.wall().at(Math.max(step.fromNanos(), clock.atNanos()));
         long number = write.version().position();
         long unitNanos = Timestamps.UNITS.stream()
                 .filter(unit -> number >= Math.max(Timestamps.LEAST_READING, earliestNanos / unit)
@@ -74,6 +83,7 @@ final class Stamps {
                 .orElse(0L);
         return new Stamp(
                 atNanos,
+                readNanos,
                 node,
                 write.client(),
                 write.command(),
@@ -81,7 +91,7 @@ final class Stamps {
                 write.version(),
                 unitNanos,
                 unitNanos > 0,
-                clock.wall().errorAt(atNanos));
+                clock.wall().errorAt(readNanos));
     }
 
     /** The clocks of a node at a moment. */

@@ -14,6 +14,7 @@ import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Reason;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
@@ -252,7 +253,27 @@ final class RollCalls {
                 refused || fate == ReplyStatus.LATE ? why : "",
                 refused ? answer : null,
                 fate == ReplyStatus.LATE ? call.delay : null,
-                call.handled != null && call.handled.atNanos() < time.toNanos());
+                call.handled != null && call.handled.atNanos() < time.toNanos(),
+                fate.compareTo(ReplyStatus.LATE) > 0 ? resumed(call) : null);
+    }
+
+    /** A step has the time of its request, so without this a paused peer would seem to act. */
+    private @Nullable ProcessChanged resumed(Call call) {
+        TraceEvent acted = call.reply != null && call.reply.atNanos() <= time.toNanos()
+                ? call.reply
+                : call.handled;
+        ProcessChanged last = null;
+        for (Span<ProcessChanged> stop : story.timeline().stops()) {
+            if (acted != null
+                    && stop.ended() instanceof ProcessChanged end
+                    && end.change() == ProcessChanged.Change.RESUMED
+                    && end.node().equals(call.sent.to())
+                    && end.atNanos() > call.sent.atNanos()
+                    && end.atNanos() <= acted.atNanos()) {
+                last = end;
+            }
+        }
+        return last;
     }
 
     private ReplyStatus fate(Call call, boolean isNew, boolean refused) {

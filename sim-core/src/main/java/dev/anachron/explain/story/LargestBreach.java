@@ -25,7 +25,7 @@ public final class LargestBreach {
         } else if (verdict.largest().size() == 2) {
             Operation read = run.history().operation(verdict.largest().get(1).operation());
             return Optional.of(new Conclusion.Furthest(
-                    read.invokedNanos(),
+                    read.returnedNanos(),
                     read,
                     run.history().operation(verdict.largest().get(0).operation())));
         }
@@ -39,7 +39,7 @@ public final class LargestBreach {
                 .max(Comparator.comparingLong(ReadStaleness::staleNanos))
                 .filter(oldest -> stale.size() > 1 && !oldest.read().equals(told.answer()))
                 .map(oldest -> new Conclusion.Stalest(
-                        oldest.read().invokedNanos(),
+                        oldest.read().returnedNanos(),
                         oldest.read(),
                         oldest.staleNanos(),
                         stale.size()));

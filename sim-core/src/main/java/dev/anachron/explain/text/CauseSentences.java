@@ -115,8 +115,11 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             return disjointQuorums(sets);
         } else if (mechanism instanceof ReplicationClaim.Outnumbered lost) {
             return outnumbered(lost);
-        } else if (mechanism instanceof ReplicationClaim.Merged) {
-            return inTwoSentences(mechanism, "A merge brought a removed item back.");
+        } else if (mechanism instanceof ReplicationClaim.Merged merged) {
+            return inTwoSentences(
+                    mechanism,
+                    (merged.replaced() ? "Another node's copy" : "A merge")
+                            + " brought a removed item back.");
         } else if (mechanism instanceof CoordinationClaim.NotDeleted) {
             return inTwoSentences(mechanism, "The node of a released lock stayed in the queue.");
         }

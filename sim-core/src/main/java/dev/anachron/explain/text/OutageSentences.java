@@ -18,6 +18,7 @@ import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -191,6 +192,9 @@ record OutageSentences(Notation say) {
                 + (fault != null && fault.description().type() == FaultType.PARTITION
                         ? " in the partition"
                         : "");
+        ProcessChanged resumed = peer.resumed();
+        String paused = resumed == null ? "" : "paused until " + SimTime.moment(resumed.atNanos());
+        String actor = resumed == null ? who : who + was + paused + ", and then";
         return switch (peer.fate()) {
             case UNDER_WAY ->
                 message + " of " + SimTime.moment(peer.message().atNanos())
@@ -215,17 +219,22 @@ record OutageSentences(Notation say) {
                                 : " after " + SimTime.length(waitedNanos))
                         + (delay == null ? "" : " (" + delay(delay, peer, many) + ")");
             case SILENT ->
-                who + " got " + message + ", but sent nothing back by "
+                actor + " got " + message + ", but sent nothing back by "
                         + SimTime.moment(call.untilNanos());
-            case RECEIVED -> who + " got " + message;
-            case ANSWER_LOST -> (many ? "the answers of " : "the answer of ") + who + was + lost;
+            case RECEIVED -> actor + " got " + message;
+            case ANSWER_LOST ->
+                (many ? "the answers of " : "the answer of ")
+                        + who
+                        + (resumed == null ? "" : " (" + paused + ")")
+                        + was
+                        + lost;
             case REFUSED ->
-                who
+                actor
                         + (peer.why().isEmpty() && peer.answer() != null
                                 ? " answered \"" + answer(peer.answer()) + "\""
                                 : (many ? " each" : "") + " refused (" + peer.why() + ")");
             case ANSWERED ->
-                who
+                actor
                         + (peer.message().atNanos() < call.atNanos()
                                 ? " answered an earlier message"
                                 : " answered");

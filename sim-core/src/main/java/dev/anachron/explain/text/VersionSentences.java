@@ -14,6 +14,8 @@ import java.util.List;
 
 /** The sentences about versions and quorums. */
 record VersionSentences(Notation say) {
+    /** Moments are rounded to milliseconds, so a difference of one shows nothing. */
+    private static final long VISIBLE_DELAY_NANOS = 2 * SimTime.MILLI;
 
     String of(ReplicationClaim.OfVersions claim) {
         if (claim instanceof ReplicationClaim.Stamped stamped) {
@@ -75,10 +77,17 @@ record VersionSentences(Notation say) {
                 + stamp.text(stamp)
                 + (!stamp.byClock()
                         ? (isAboveSlowClock(stamp) ? slowClock(stamp) : ".")
-                        : " by its clock"
-                                + (stamp.errorNanos() == 0
-                                        ? "."
-                                        : ", which was " + stamp.error() + "."));
+                        : " by its clock" + reading(stamp) + ".");
+    }
+
+    /** Without the delay, a timestamp that is earlier than its step would suggest a slow clock. */
+    private static String reading(Stamp stamp) {
+        long delayNanos = stamp.atNanos() - stamp.readNanos();
+        String error = stamp.errorNanos() == 0 ? "" : ", which was " + stamp.error();
+        return delayNanos < VISIBLE_DELAY_NANOS
+                ? error
+                : error + (error.isEmpty() ? ", which" : " and which") + " it had read "
+                        + SimTime.length(delayNanos) + " earlier";
     }
 
     /** Timestamps are not negative, but a slow clock can be early in a run. */
@@ -92,7 +101,7 @@ record VersionSentences(Notation say) {
     private static boolean isAboveSlowClock(Stamp stamp) {
         return stamp.isTime()
                 && stamp.errorNanos() < 0
-                && stamp.atNanos() + stamp.errorNanos()
+                && stamp.readNanos() + stamp.errorNanos()
                         < stamp.version().position() * stamp.unitNanos();
     }
 

@@ -1,0 +1,173 @@
+package dev.anachron.explain.copy;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.explain.ReplicationClaim.Merged;
+import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.evidence.Exchange;
+import dev.anachron.explain.evidence.Reasons;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the copy that gave an item back to the node that had removed it. A node ignores most copies that still have the item. */
+final class ItemReturn {
+    private final StoryBuilder story;
+    private final Operation removal;
+    private final Command.Remove remove;
+    private final @Nullable NodeId node;
+    private final long untilNanos;
+
+    ItemReturn(Operation removal, long untilNanos, StoryBuilder story) {
+        this.story = story;
+        this.removal = removal;
+        this.remove = (Command.Remove) removal.command();
+        this.node = removal.servedBy();
+        this.untilNanos = untilNanos;
+    }
+
+    /** Empty if the trace does not show which copy it was. */
+    Optional<Merged> find() {
+        List<Noted> stores = new ArrayList<>();
+        boolean withValues = false;
+        for (Noted noted : story.trace().events().noted(Fact.Stored.class)) {
+            Fact.Stored.Content content = ((Fact.Stored) noted.fact()).content();
+            withValues |= content != null;
+            if (content != null
+                    && content.key().equals(remove.key())
+                    && noted.node().equals(node)
+                    && noted.atNanos() <= untilNanos) {
+                stores.add(noted);
+            }
+        }
+        return withValues ? byStoredValues(stores) : byMessages();
+    }
+
+    /** The first step after which a value of the node had the item again. */
+    private Optional<Merged> byStoredValues(List<Noted> stores) {
+        Map<Version, Value> held = new TreeMap<>();
+        boolean had = false;
+        boolean removed = false;
+        for (int i = 0; i < stores.size(); i++) {
+            Noted noted = stores.get(i);
+            Fact.Stored stored = (Fact.Stored) noted.fact();
+            take(stored, held);
+            // Within one step, a node drops versions before it keeps their successors.
+            if (i + 1 < stores.size() && stores.get(i + 1).cause() == noted.cause()) {
+                continue;
+            }
+            boolean has = held.values().stream()
+                    .anyMatch(value -> Value.items(value).contains(remove.item()));
+            if (has && removed) {
+                return fromOtherNodes()
+                        .filter(copy -> copy.number() == noted.cause()
+                                && (holdsItem(copy)
+                                        || DescriptionSearch.saysVersion(
+                                                copy.message(), stored.version())))
+                        .findFirst()
+                        .map(copy -> new Merged(
+                                noted.atNanos(),
+                                copy,
+                                remove,
+                                stored.holding() == Fact.Stored.Holding.TAKEN));
+            }
+            removed |= had && !has && noted.atNanos() >= removal.invokedNanos();
+            had = has;
+        }
+        return Optional.empty();
+    }
+
+    private static void take(Fact.Stored stored, Map<Version, Value> held) {
+        Fact.Stored.Holding holding = stored.holding();
+        Fact.Stored.Content content = stored.content();
+        if (holding == Fact.Stored.Holding.TAKEN) {
+            held.clear();
+        }
+        if (holding == Fact.Stored.Holding.DROPPED) {
+            held.remove(stored.version());
+        } else if (content != null
+                && (holding == Fact.Stored.Holding.TAKEN
+                        || holding == Fact.Stored.Holding.BESIDE)) {
+            held.put(stored.version(), content.value());
+        }
+    }
+
+    /**
+     * A node that notes no values shows the item in a later message. Of the copies before that message, only a sole one is
+     * certain, or else the first if the node said that it merged it wrongly.
+     */
+    private Optional<Merged> byMessages() {
+        long removedNanos = Exchange.of(removal, story.trace()).answeredNanos();
+        long shownNanos = story.trace()
+                .of(Sent.class)
+                .takeWhile(sent -> sent.atNanos() <= untilNanos)
+                .filter(sent -> sent.atNanos() > removedNanos
+                        && sent.from().equals(node)
+                        && DescriptionSearch.holdsItem(sent.message(), remove.item()))
+                .mapToLong(Sent::atNanos)
+                .findFirst()
+                .orElse(removedNanos);
+        List<Delivered> since = copies().takeWhile(copy -> copy.atNanos() <= shownNanos)
+                .filter(copy -> copy.atNanos() > removedNanos)
+                .toList();
+        return since.stream()
+                .findFirst()
+                .filter(first -> since.size() == 1 || wrongMerge(first).isPresent())
+                .filter(first -> hadItem(removedNanos))
+                .map(first -> new Merged(first.atNanos(), first, remove, false));
+    }
+
+    /** A node may acknowledge the removal of an item that it has not heard of. */
+    private boolean hadItem(long removedNanos) {
+        return copies().findFirst()
+                        .filter(copy -> copy.atNanos() < removedNanos)
+                        .isPresent()
+                || story.part.history().operations().stream()
+                        .anyMatch(one -> one.ok()
+                                && one.command() instanceof Command.Insert insert
+                                && insert.key().equals(remove.key())
+                                && insert.item().equals(remove.item())
+                                && one.precedes(removal)
+                                && node != null
+                                && node.equals(one.servedBy()));
+    }
+
+    /** What the node said that its merge of this copy had dropped. */
+    Optional<Reason> wrongMerge(Delivered copy) {
+        return Reasons.between(story.trace(), copy.atNanos(), untilNanos).stream()
+                .filter(reason ->
+                        reason.cause() == copy.number() && reason.kind() == Reason.Kind.REFUSES)
+                .findFirst();
+    }
+
+    private Stream<Delivered> copies() {
+        return fromOtherNodes().filter(this::holdsItem);
+    }
+
+    private boolean holdsItem(Delivered got) {
+        return DescriptionSearch.holdsItem(got.message(), remove.item());
+    }
+
+    private Stream<Delivered> fromOtherNodes() {
+        List<NodeId> nodes = story.part.shard().nodes();
+        return story.trace()
+                .of(Delivered.class)
+                .takeWhile(got -> got.atNanos() <= untilNanos)
+                .filter(got -> got.to().equals(node)
+                        && !got.from().equals(node)
+                        && nodes.contains(got.from()));
+    }
+}
