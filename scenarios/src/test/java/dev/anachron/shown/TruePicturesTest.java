@@ -59,7 +59,7 @@ class TruePicturesTest {
                 Shown.ofFile("lease-and-collector").variant("base").glance().drawing());
 
         assertThat(words)
-                .contains("; paused; ", "trusts its lease", "from n1:; old!", "partition, pause")
+                .contains("; paused; ", "trusts its lease", "from n1:; old!", "pause, partition")
                 .doesNotContain("garbage collection");
     }
 

@@ -248,6 +248,7 @@ class OverviewTest {
                         "overview/leader-pauses",
                         "faults.1.gc.on=follower",
                         "faults.1.gc.pause=20ms",
+                        "faults.1.gc.every=500ms",
                         "clients.app.consistency=eventual"))))
                 .anyMatch(one -> one.endsWith("each for 20 ms"));
     }

@@ -94,6 +94,7 @@ final class FaultLabels {
         long length = fault.untilNanos() - fault.atNanos();
         return name(fault)
                 + (length == 0 || fault.type() == FaultType.DELAY || fault.type() == FaultType.CLOCK
+                                || fault.type() == FaultType.GARBAGE_COLLECTION
                         ? ""
                         : " for " + span(length));
     }

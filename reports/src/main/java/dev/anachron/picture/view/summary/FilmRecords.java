@@ -26,6 +26,8 @@ final class FilmRecords {
     /** Stands for no party or no operation. */
     static final int NONE = -1;
 
+    private static final int PAUSES_AT_MOST = 8;
+
     private final Recording recording;
     private final Film film;
     private final List<String> names;
@@ -134,18 +136,24 @@ final class FilmRecords {
         return recording.stops().stream().filter(stop -> stop.party() == party).toList();
     }
 
-    /** The faults as pictures show them: a garbage collector does harm only during its pauses. */
+    /** The faults as pictures show them. A garbage collector becomes its pauses, unless they are too many to tell apart. */
     List<Film.Fault> faults() {
-        Stream<Film.Fault> pauses = recording.stops().stream()
-                .filter(stop ->
-                        stop.fault() >= 0 && collectsGarbage(film.faults().get(stop.fault())))
-                .map(this::asFault);
-        return Stream.concat(film.faults().stream().filter(one -> !collectsGarbage(one)), pauses)
-                .toList();
+        List<Film.Fault> faults = new ArrayList<>();
+        for (int row = 0; row < film.faults().size(); row++) {
+            Film.Fault fault = film.faults().get(row);
+            List<Film.Fault> pauses =
+                    fault.type() == FaultType.GARBAGE_COLLECTION ? pauses(row) : List.of();
+            faults.addAll(
+                    pauses.isEmpty() || pauses.size() > PAUSES_AT_MOST ? List.of(fault) : pauses);
+        }
+        return faults;
     }
 
-    private static boolean collectsGarbage(Film.Fault fault) {
-        return fault.type() == FaultType.GARBAGE_COLLECTION;
+    private List<Film.Fault> pauses(int fault) {
+        return recording.stops().stream()
+                .filter(stop -> stop.fault() == fault)
+                .map(this::asFault)
+                .toList();
     }
 
     private Film.Fault asFault(Recording.Stop pause) {

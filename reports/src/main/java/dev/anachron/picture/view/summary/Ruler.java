@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.trace.FaultType;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
@@ -25,7 +26,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 320;
 
-    /** Among more faults, a name keeps clear of the others, or it would seem to name them. */
+    /** Among more faults, a name keeps clear of those of other types, or it would seem to name them. */
     private static final int FEW_FAULTS = 2;
 
     private static final String GAP = "\u00a0\u00a0";
@@ -93,8 +94,14 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
                 .add(fault));
         byStart.forEach((start, overlapping) -> {
             int end = all.nextClearBit(start);
-            double before = Math.max(0, all.previousSetBit(start - 1));
-            double after = all.nextSetBit(end) < 0 ? right : all.nextSetBit(end);
+            List<FaultType> types =
+                    overlapping.stream().map(Film.Fault::type).distinct().toList();
+            BitSet others = new BitSet();
+            faults.stream()
+                    .filter(fault -> !types.equals(List.of(fault.type())))
+                    .forEach(fault -> others.set(from(fault), to(fault) + 1));
+            double before = Math.max(0, others.previousSetBit(start - 1));
+            double after = others.nextSetBit(end) < 0 ? right : others.nextSetBit(end);
             Box room = new Box(before, 0, after - before, FAULT_Y);
             drawNames(
                     overlapping,
