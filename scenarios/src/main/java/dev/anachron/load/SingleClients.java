@@ -7,6 +7,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
 import dev.anachron.text.SourcePosition;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +55,8 @@ public final class SingleClients {
         EditableScenario changed = draft;
         for (String path : List.of("faults", "network", "cluster.clocks")) {
             Tree section = draft.at(path);
-            changed = section == null ? changed : changed.with(path, replaced(section, name, names));
+            changed =
+                    section == null ? changed : changed.with(path, replaced(section, name, names));
         }
         return changed;
     }

@@ -21,6 +21,7 @@ import dev.anachron.run.Runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,8 @@ class StaleCasesTest {
         concurrent-siblings         | fast  | 2 | 799
         concurrent-siblings         | dotted          | 2 | 799
         concurrent-siblings         | last-write-wins | 1 | 799
+        deleted-counter             | base   | 1 | 299
+        deleted-counter             | unseen | 2 | 1898
         """)
     void aReadIsStaleByWhatItsAnswerLacks(String name, String variant, int stale, double millis)
             throws IOException, InvalidScenarioException {
@@ -86,6 +89,12 @@ class StaleCasesTest {
         Dossier alone = Dossier.ofClients(ClientView.of(run.history()));
         assertThat(new ReadYourWrites().check(run).status()).isEqualTo(Verdict.Status.INVALID);
         assertThat(Staleness.of(alone)).anyMatch(ReadStaleness::stale);
+    }
+
+    @Test
+    void anAdditionThatOutlastsADeletionIsNoSurplus() throws IOException, InvalidScenarioException {
+        assertThat(judged("deleted-counter", "unseen").measure("surplus-additions"))
+                .isZero();
     }
 
     private static Judged judged(String name, String variant)

@@ -134,7 +134,8 @@ class ScenarioDoesWhatItSaysTest {
             assertThat(ran.out()).contains(told);
         }
         for (String store : List.of("protocol: raft", "protocol: multi-primary")) {
-            assertThat(ran(mixing(store, workload, first, second), "validate").code()).isZero();
+            assertThat(ran(mixing(store, workload, first, second), "validate").code())
+                    .isZero();
         }
     }
 
@@ -145,14 +146,18 @@ class ScenarioDoesWhatItSaysTest {
             counter                       | delete: likes    | add: { likes: 1 }
             """)
     void oneTypePerKeyIsAccepted(String workload, String first, String second) throws IOException {
-        assertThat(ran(mixing(GOSSIP, workload, first, second), "validate").code()).isZero();
+        assertThat(ran(mixing(GOSSIP, workload, first, second), "validate").code())
+                .isZero();
     }
 
     @Test
     void aStoredMixtureOpensWithTheIgnoredStepOnAKeyOfItsOwn() throws InvalidScenarioException {
-        Source stored = StoredScenario.of(new Source(
-                "stored", mixing(GOSSIP, "cart", "write: { k: 9 }", "add: { k: 1 }")));
-        assertThat(stored.notices()).singleElement().asString().contains("stored:5:38", "'k-register'");
+        Source stored = StoredScenario.of(
+                new Source("stored", mixing(GOSSIP, "cart", "write: { k: 9 }", "add: { k: 1 }")));
+        assertThat(stored.notices())
+                .singleElement()
+                .asString()
+                .contains("stored:5:38", "'k-register'");
         assertThat(simulated(stored).history().operations().stream().map(Operation::text))
                 .contains("a write k-register=9", "a add 1 to k → 1");
     }
@@ -220,7 +225,8 @@ class ScenarioDoesWhatItSaysTest {
     void theAdviceOnLateMessagesLosesTheWrite() throws IOException {
         assertThat(transcript(CRASH.replace("FAULT", "delay: { by: 1s, from: n1, to: others }")))
                 .contains("'loss' with 'share: 100%'", "the longest outage was 1.0 s, too");
-        assertThat(transcript(CRASH.replace("FAULT", "loss: { share: 100%, from: n1, to: others }")))
+        assertThat(transcript(
+                        CRASH.replace("FAULT", "loss: { share: 100%, from: n1, to: others }")))
                 .contains("ben got a stale read");
     }
 
@@ -241,12 +247,18 @@ class ScenarioDoesWhatItSaysTest {
                           cure: { cluster.settings.fencing: token }
                         """))
                 .contains("'within: handler'", "\"With protocol lock\" in: anachron help validate");
-        assertThat(Ran.of("help", "validate").out()).contains("With protocol lock", "within: handler");
+        assertThat(Ran.of("help", "validate").out())
+                .contains("With protocol lock", "within: handler");
     }
 
     private static Run simulated(Source source) throws InvalidScenarioException {
         return Simulation.run(
-                ScenarioLoader.load(source, Overrides.NONE).scenario().variants().get(0).setup(), 1);
+                ScenarioLoader.load(source, Overrides.NONE)
+                        .scenario()
+                        .variants()
+                        .get(0)
+                        .setup(),
+                1);
     }
 
     private static List<String> reads(Run run) {

@@ -10,6 +10,7 @@ import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.SetupValue;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -152,9 +152,10 @@ public final class ShrinkCommand extends Subcommand {
                 .toList();
         List<String> sentences = new ArrayList<>();
         if (!workloads.isEmpty()) {
-            sentences.add("No script with this violation was found, so the operations still come from "
-                    + (workloads.size() == 1 ? "the workload " : "the workloads ")
-                    + Enumerations.all(workloads) + ". Fewer of them may be enough.");
+            sentences.add(
+                    "No script with this violation was found, so the operations still come from "
+                            + (workloads.size() == 1 ? "the workload " : "the workloads ")
+                            + Enumerations.all(workloads) + ". Fewer of them may be enough.");
         }
         if (setup.faults().stream()
                 .anyMatch(one -> one.fault().type() == FaultType.GARBAGE_COLLECTION)) {

@@ -174,7 +174,10 @@ public final class FieldTerms {
             advice(CLIENT, "asks", ROAMING).when(AT_RANDOM),
             advice(CLIENT, "asks", "write routing: VALUE").when("leader|nearest|spread|replicas"),
             advice(CLIENT, "sticky|affinity|load-balanc.*|balanc.*", ROAMING),
-            advice(CLIENT, A_NODE + "|asks", "'sees' lists the nodes that it asks, for example sees: [n1]"),
+            advice(
+                    CLIENT,
+                    A_NODE + "|asks",
+                    "'sees' lists the nodes that it asks, for example sees: [n1]"),
             advice(CLIENT, "steps|ops|operations", TOP_SCRIPT),
             advice("clients.workload", "script|steps", TOP_SCRIPT),
             advice(

@@ -9,6 +9,7 @@ import dev.anachron.spi.Spelling;
 import dev.anachron.text.SourcePosition;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

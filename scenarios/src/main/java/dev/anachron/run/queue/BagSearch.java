@@ -87,7 +87,9 @@ final class BagSearch {
             deadEnds.add(bags.fingerprint());
             if (order.size() > longest) {
                 longest = order.size();
-                stuck = ready.isEmpty() ? unmade() : ready.stream().map(steps::get).toList();
+                stuck = ready.isEmpty()
+                        ? unmade()
+                        : ready.stream().map(steps::get).toList();
             }
             if (order.isEmpty()) {
                 return SearchResult.NONE;

@@ -2,6 +2,7 @@ package dev.anachron.run.queue;
 
 import dev.anachron.run.queue.Step.Item;
 import dev.anachron.run.queue.Step.Kind;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

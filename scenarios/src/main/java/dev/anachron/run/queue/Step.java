@@ -8,6 +8,7 @@ import dev.anachron.check.ProgramOrder;
 import dev.anachron.check.SerialOrder;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +71,8 @@ record Step(
             List<Integer> parts = new ArrayList<>();
             for (Operation one : calls.get(i)) {
                 Kind kind = kind(one);
-                Value value = one.command() instanceof Command.Enqueue put ? put.item() : one.value();
+                Value value =
+                        one.command() instanceof Command.Enqueue put ? put.item() : one.value();
                 steps.add(new Step(
                         one,
                         kind,

@@ -86,7 +86,8 @@ public final class UnorderedQueues {
     }
 
     private static boolean ordersDequeues(String model) {
-        return List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM, "causal-convergence").contains(model);
+        return List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM, "causal-convergence")
+                .contains(model);
     }
 
     private static boolean isOpen(Map<String, Verdict> verdicts, String model) {
@@ -104,17 +105,23 @@ public final class UnorderedQueues {
     /** A history is linearizable if each of its queues is. */
     private Verdict linearizable() {
         Map<String, List<Operation>> queues = history.operations().stream()
-                .collect(Collectors.groupingBy(one -> one.command().key(), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        one -> one.command().key(), TreeMap::new, Collectors.toList()));
         Verdict holds = holds("Every operation fits an order of single steps on a bag of items.");
         List<Verdict> verdicts = new ArrayList<>();
         for (List<Operation> queue : queues.values()) {
             List<Step> own = Step.of(queue);
             Counting counting = new Counting(own, words);
-            verdicts.add(counting.inRealTime()
-                    .orElseGet(() -> counting.isComplete()
-                            ? holds
-                            : search(own, true, holds,
-                                    "No order lets each operation take effect between its call and its return")));
+            verdicts.add(
+                    counting.inRealTime()
+                            .orElseGet(
+                                    () -> counting.isComplete()
+                                            ? holds
+                                            : search(
+                                                    own,
+                                                    true,
+                                                    holds,
+                                                    "No order lets each operation take effect between its call and its return")));
         }
         return Collections.max(verdicts, Comparator.comparing(Verdict::status));
     }
@@ -142,16 +149,19 @@ public final class UnorderedQueues {
         Verdict verdict = holds;
         for (NodeId session : sessions) {
             View view = View.of(session, steps, causal);
-            Verdict own = new Counting(view.steps(), words)
-                    .inAnyOrder()
-                    .orElseGet(() -> {
-                        Verdict found = search(view.steps(), false, holds,
-                                "In " + session + "'s view, no order of the changes keeps "
-                                        + (causal ? "causes before their effects" : "that of every client"));
-                        return (found.status() == Status.VALID ? view.fitProves() : view.noneProves())
-                                ? found
-                                : NOT_KNOWN;
-                    });
+            Verdict own = new Counting(view.steps(), words).inAnyOrder().orElseGet(() -> {
+                Verdict found = search(
+                        view.steps(),
+                        false,
+                        holds,
+                        "In " + session + "'s view, no order of the changes keeps "
+                                + (causal
+                                        ? "causes before their effects"
+                                        : "that of every client"));
+                return (found.status() == Status.VALID ? view.fitProves() : view.noneProves())
+                        ? found
+                        : NOT_KNOWN;
+            });
             if (own.status() == Status.INVALID || own.equals(OUT_OF_BUDGET)) {
                 return own;
             }
@@ -171,7 +181,8 @@ public final class UnorderedQueues {
                 noOrder + " and gives these answers. The longest attempt ends before "
                         + words.text(stuck.operation()) + ".",
                 stuck,
-                some.stream().sorted(Comparator.comparingInt(one -> Math.abs(one.id() - stuck.id()))),
+                some.stream()
+                        .sorted(Comparator.comparingInt(one -> Math.abs(one.id() - stuck.id()))),
                 words);
     }
 
@@ -180,8 +191,10 @@ public final class UnorderedQueues {
         boolean excused =
                 steps.stream().anyMatch(step -> step.kind() == Kind.MAYBE_TAKE && step.takesAll());
         return steps.stream()
-                        .anyMatch(step -> step.kind() == Kind.TAKE || (step.kind() == Kind.EMPTY && !excused))
+                        .anyMatch(step ->
+                                step.kind() == Kind.TAKE || (step.kind() == Kind.EMPTY && !excused))
                 ? Verdict.valid(reason)
-                : Verdict.untested(reason + " No dequeue had an answer that could have been wrong.");
+                : Verdict.untested(
+                        reason + " No dequeue had an answer that could have been wrong.");
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.run.queue;
 import dev.anachron.base.NodeId;
 import dev.anachron.run.queue.Step.Item;
 import dev.anachron.run.queue.Step.Kind;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +37,17 @@ record View(List<Step> steps, boolean fitProves, boolean noneProves) {
             boolean wanted = !foreign
                     && !own.getOrDefault(step.item(), ItemSteps.NONE).takes().isEmpty();
             steps.add(step.as(
-                    foreign ? Kind.FOREIGN_TAKE : kind, wanted ? step.item() : step.item().none(), after));
+                    foreign ? Kind.FOREIGN_TAKE : kind,
+                    wanted ? step.item() : step.item().none(),
+                    after));
         }
         return new View(
                 steps,
-                !causal || items.values().stream().allMatch(item -> item.unique() || item.takes().isEmpty()),
-                // The search lets no other session take an item that this one takes, even a spare one.
+                !causal
+                        || items.values().stream()
+                                .allMatch(item -> item.unique() || item.takes().isEmpty()),
+                // The search lets no other session take an item that this one takes, even a spare
+                // one.
                 own.values().stream().allMatch(item -> item.takes().isEmpty() || !item.spare()));
     }
 }

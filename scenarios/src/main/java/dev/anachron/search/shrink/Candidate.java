@@ -16,6 +16,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

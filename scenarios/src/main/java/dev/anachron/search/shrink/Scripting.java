@@ -13,6 +13,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,8 +85,9 @@ final class Scripting {
 
     /** The script of the clients themselves, and of these further connections. */
     private Candidate script(List<ScriptStep> steps, List<NodeId> connections) {
-        EditableScenario frame =
-                connections.isEmpty() ? whole.frame() : SingleClients.ofAllGroups(whole.frame(), setup);
+        EditableScenario frame = connections.isEmpty()
+                ? whole.frame()
+                : SingleClients.ofAllGroups(whole.frame(), setup);
         for (int i = 1; i <= frame.size("clients"); i++) { // one entry may be a group of clients
             for (String key : OF_WORKLOAD) {
                 frame = frame.without("clients." + i + "." + key);

@@ -88,9 +88,7 @@ public final class Shrink {
     /** A remedy may let the last request wait. So the faults end where the run did, and it goes on until that request can be answered. */
     private static EditableScenario withAftermath(EditableScenario smallest) {
         Setup setup = smallest.setup().orElseThrow();
-        if (setup.script().isEmpty()
-                || setup.endsWithReads()
-                || Candidate.hasWorkloads(setup)) {
+        if (setup.script().isEmpty() || setup.endsWithReads() || Candidate.hasWorkloads(setup)) {
             return smallest;
         }
         EditableScenario longer = smallest.with(

@@ -26,7 +26,8 @@ final class SinglePauses {
     private record Pause(ProcessChanged begin, @Nullable ProcessChanged end) {
         /** Pauses that overlap are one in the trace, which names the faults at its ends. */
         boolean isBy(List<Integer> strikes) {
-            return strikes.contains(begin.fault()) || (end != null && strikes.contains(end.fault()));
+            return strikes.contains(begin.fault())
+                    || (end != null && strikes.contains(end.fault()));
         }
 
         Tree fault(boolean timersFirst) {

@@ -65,8 +65,8 @@ public final class Experiment {
                 .forEach(path -> varied.putIfAbsent(path, SetOption.place(path)));
         this.loader = new SweepLoader(source, varied, written);
         loader.reachVariants(grid.choices().stream().map(grid::sets).toList(), options.variants());
-        this.trials = Trials.of(
-                loader, grid, options.variants(), limits, whole(source, options, limits));
+        this.trials =
+                Trials.of(loader, grid, options.variants(), limits, whole(source, options, limits));
         checkClients();
     }
 

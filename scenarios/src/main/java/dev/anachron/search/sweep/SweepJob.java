@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param whole the same with all variants; null if none is missing, or if they cannot be loaded
  */
 public record SweepJob(
-        List<String> choices, RunLimits limits, boolean partial, @Nullable SweepJob whole)
-        implements Tasks.Errand<Task, List<Ending>> {
+        List<String> choices,
+        RunLimits limits,
+        boolean partial,
+        @Nullable SweepJob whole) implements Tasks.Errand<Task, List<Ending>> {
     public SweepJob {
         choices = List.copyOf(choices);
     }

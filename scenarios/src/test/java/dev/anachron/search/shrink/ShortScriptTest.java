@@ -110,7 +110,8 @@ class ShortScriptTest {
 
     private String shrunk(String yaml) throws IOException {
         Path file = Files.writeString(folder.resolve("case.yaml"), yaml);
-        Ran ran = Ran.of("shrink", file.toString(), "--out", folder.resolve("small").toString());
+        Ran ran = Ran.of(
+                "shrink", file.toString(), "--out", folder.resolve("small").toString());
         assertThat(ran.code()).as(ran.err()).isZero();
         return ran.out().replaceAll("\\s+", " ");
     }

@@ -1,10 +1,10 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.check.Dossier;
-import dev.anachron.check.ObjectKind;
-import dev.anachron.base.Value;
 import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.Collection;

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -47,16 +48,21 @@ public final class LastRead {
      *
      * @param changes those that added something or removed it
      * @param overwrites those that may have replaced the whole object before the read returned
+     * @param sparesUnseen whether an overwrite may have left changes that its node had not seen
      */
     private LastRead(
-            Operation read, ObjectKind kind, List<Operation> changes, List<Operation> overwrites) {
+            Operation read,
+            ObjectKind kind,
+            List<Operation> changes,
+            List<Operation> overwrites,
+            Predicate<Operation> sparesUnseen) {
         this.read = read;
         this.kind = kind;
         this.changes = changes;
         this.overwrites = overwrites;
         this.replacing = latest(
                 overwrites.stream()
-                        .filter(one -> one.ok() && one.precedes(read))
+                        .filter(one -> one.ok() && one.precedes(read) && !sparesUnseen.test(one))
                         .toList(),
                 Operation::invokedNanos);
         this.endingLast = latest(overwrites, Operation::latestEffectNanos);
@@ -123,12 +129,16 @@ public final class LastRead {
                 || kind.appends())) {
             changes.clear();
         }
+        Predicate<Operation> sparesUnseen = one -> kind instanceof ObjectKind.Counter
+                && one.command() instanceof Command.Delete
+                && run.history().circumstances().leaderless();
         return reads.stream()
                 .map(read -> new LastRead(
                         read,
                         kind,
                         changes,
-                        overwrites.stream().filter(one -> !read.precedes(one)).toList()));
+                        overwrites.stream().filter(one -> !read.precedes(one)).toList(),
+                        sparesUnseen));
     }
 
     /** The changes that were acknowledged before the read was called, and that nothing can have overwritten. */

@@ -93,7 +93,15 @@ final class Counter implements DataType {
                 return bound.isAmbiguous(RequestLog.of(run)) ? null : found;
             }
         }
-        return Accesses.isStart(period.reset) ? ObservedRead.of(read, List.of()) : null;
+        Operation reset = period.reset;
+        if (reset == null || Accesses.isStart(reset)) {
+            return ObservedRead.of(read, List.of());
+        }
+        boolean lacksReset = reset.precedes(read)
+                && period.bounds.stream()
+                        .anyMatch(bound ->
+                                bound.isPassedBy(read) && !bound.isAmbiguous(RequestLog.of(run)));
+        return lacksReset ? ObservedRead.of(read, List.of(reset)) : null;
     }
 
     /** Such a read lacks all additions, even if they cancel out. */

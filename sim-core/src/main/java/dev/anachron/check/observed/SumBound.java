@@ -95,6 +95,15 @@ final class SumBound {
 
     /** The most that the read can contain of the required changes. */
     private long shown(Operation read) {
+        return Math.max(0, margin(read));
+    }
+
+    /** Whether a sum is beyond all that the changes since the start can give. */
+    boolean isPassedBy(Operation read) {
+        return margin(read) < 0;
+    }
+
+    private long margin(Operation read) {
         int called =
                 firstIndex(allowed, step -> step.change.invokedNanos() >= read.returnedNanos());
         long other = sum(allowed, called);
@@ -106,7 +115,7 @@ final class SumBound {
                     ? 0
                     : amount(allowed.get(called).change);
         }
-        return Math.max(0, sign * (Operations.number(read.value()) - start) - other);
+        return sign * (Operations.number(read.value()) - start) - other;
     }
 
     private static long sum(List<Step> steps, int count) {

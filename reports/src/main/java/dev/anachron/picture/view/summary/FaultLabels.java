@@ -93,7 +93,9 @@ final class FaultLabels {
     String text(Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
         return name(fault)
-                + (length == 0 || fault.type() == FaultType.DELAY || fault.type() == FaultType.CLOCK
+                + (length == 0
+                                || fault.type() == FaultType.DELAY
+                                || fault.type() == FaultType.CLOCK
                                 || fault.type() == FaultType.GARBAGE_COLLECTION
                         ? ""
                         : " for " + span(length));

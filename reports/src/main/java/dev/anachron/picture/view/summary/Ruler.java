@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.trace.FaultType;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
@@ -12,6 +11,7 @@ import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.BitSet;
