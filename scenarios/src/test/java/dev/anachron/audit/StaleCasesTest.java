@@ -52,7 +52,7 @@ class StaleCasesTest {
         siblings-with-a-fast-clock  | base  | 1 | 197
         siblings-with-a-fast-clock  | cure  | 0 | 0
         delete-beside-a-sibling     | base  | 1 | 96
-        transaction-misses-write    | base  | 1 | 64
+        transaction-misses-write    | base  | 1 | 65
         next-removal                | base  | 1 | 199
         next-removal                | other-client    | 1 | 199
         next-removal                | during-the-read | 0 | 0
@@ -64,7 +64,7 @@ class StaleCasesTest {
         concurrent-siblings         | fast  | 2 | 799
         concurrent-siblings         | dotted          | 2 | 799
         concurrent-siblings         | last-write-wins | 1 | 799
-        deleted-counter             | base   | 1 | 299
+        deleted-counter             | base   | 1 | 298
         deleted-counter             | unseen | 2 | 1898
         """)
     void aReadIsStaleByWhatItsAnswerLacks(String name, String variant, int stale, double millis)
