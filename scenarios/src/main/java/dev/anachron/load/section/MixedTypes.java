@@ -76,7 +76,8 @@ final class MixedTypes {
                             "'" + step.function + "' needs a " + Spelling.of(step.type) + ", but "
                                     + first.by + " makes '" + key + "' a "
                                     + Spelling.of(first.type) + ", and " + objection
-                                    + "; expected another key");
+                                    + "; expected another key, or a command for a "
+                                    + Spelling.of(first.type) + ", such as 'delete'");
                 }
             }
         });

@@ -81,7 +81,8 @@ final class LostItems {
         }
         String twice = again == 0
                 ? ""
-                : " " + Counts.of(again, "item") + " came out once more than put in.";
+                : " " + Counts.of(again, "dequeue")
+                        + " returned an item more often than it was put in.";
         if (lost.isEmpty()) {
             return kept == 0
                     ? Verdict.untested("Nothing was put in before the queue was emptied.")

@@ -195,7 +195,7 @@ class NothingLostTest {
                 "c1 enqueue x=1 [0,-] / c2 dequeue x → nil [100,110] |"
                         + " VALID: Nothing was put in before the queue was emptied.",
                 "c1 enqueue x=1 [0,10] / c2 dequeue x → 1 [100,110] / c2 dequeue x → 1 [120,130] |"
-                        + " VALID: Nothing is lost: the only item that had been acknowledged came out. 1 item came out once more than put in.",
+                        + " VALID: Nothing is lost: the only item that had been acknowledged came out. 1 dequeue returned an item more often than it was put in.",
                 "c2 dequeue x → 1 [100,110] | INVALID: 1 came out, but had never been put in.",
             })
     void ofQueues(String lines, String expected) {
