@@ -2,9 +2,11 @@ package dev.anachron.lab;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.load.Loaded;
+import dev.anachron.load.section.ExpectReader;
 import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -98,6 +100,11 @@ final class TrialRunner {
     /** Fails if the run does not end, or ends in a storm that the test is not about. */
     private Map<String, Verdict> verdicts(Loaded loaded) {
         Variant variant = loaded.scenario().variants().get(0);
+        for (String promise : promises) {
+            if (variant.setup().usesLogs() && !Checkers.appliesToLogs(promise)) {
+                throw new IllegalArgumentException(ExpectReader.notOfLogs(promise));
+            }
+        }
         long seed = loaded.scenario().seed();
         try (TraceStores stores = TraceStores.temporary()) {
             RunResult result = new BoundedRun(

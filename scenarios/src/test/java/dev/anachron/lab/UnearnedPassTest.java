@@ -2,6 +2,7 @@ package dev.anachron.lab;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
@@ -35,6 +36,11 @@ class UnearnedPassTest {
         }
 
         @Override
+        public boolean serves(Class<? extends Command> kind) {
+            return true;
+        }
+
+        @Override
         public void start(Outbox out) {
             out.setTimer(new Spin(), delayNanos);
         }
@@ -56,6 +62,17 @@ class UnearnedPassTest {
         assertThatThrownBy(() -> trial.assertHolds("no-exceptions"))
                 .hasMessageContainingAll(
                         "no-storms violated with seed 1", "mostly 'Spin'", "report.html");
+    }
+
+    @Test
+    void aLogIsNotJudgedByThePromisesOfRegisters() {
+        Trial trial = Anachron.cluster(new Idler(10_000_000), 1).clients(1, "kafka", "5/s");
+
+        assertThatThrownBy(() -> trial.assertHolds("ordered-logs", "linearizable"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("'linearizable' does not apply to logs");
+        assertThatThrownBy(() -> trial.assertBreaks("durability"))
+                .hasMessageStartingWith("'durability' does not apply to logs");
     }
 
     @Test
